@@ -26,7 +26,7 @@ use crate::output::finding::{FindingBlock, group_by_remedy};
 use crate::output::{
     self, PortFindings, PortsNodes, PortsReport, Rejection, SwarmPorts, SwarmSection, Swarms,
 };
-use crate::review::planned::{PlannedSwarm, swarm_name, telling_file};
+use crate::review::planned::{PlannedSwarm, chosen_labels, telling_file};
 use crate::review::port_peers::{Clients, Peers};
 use crate::review::reported_finding::ReportedFinding;
 use crate::review::text::join_abbreviated;
@@ -153,8 +153,8 @@ fn command_for_rules(args: &Arguments) -> String {
 
 /// The stacks of one swarm on their nodes.
 struct Published {
-    /// The labels of the chosen stacks, as one phrase.
-    name: String,
+    /// The labels of the chosen stacks.
+    labels: Vec<String>,
     /// The stack file, if the swarm has one stack and another stack has the same name.
     file: Option<String>,
     planned: PlannedSwarm,
@@ -247,7 +247,8 @@ impl Published {
         // ports that its nodes need.
         let is_rejected = self.planned.accepted.is_empty() && !self.rejections.is_empty();
         SwarmSection {
-            name: self.name.clone(),
+            name: join_abbreviated(&self.labels),
+            labels: self.labels.clone(),
             file: self.file.clone(),
             inventory: match &self.source {
                 NodeSource::File { path, .. } => Some(error::path_for_display(path)),
@@ -307,7 +308,7 @@ fn judge_published_ports(
     global: &GlobalArgs,
     projects: &mut OpenProjects,
 ) -> Result<Published, Error> {
-    let (name, file) = (swarm_name(&deploys), telling_file(&deploys));
+    let (labels, file) = (chosen_labels(&deploys), telling_file(&deploys));
     let (cluster, source) = swarm::nodes(&mut deploys, &args.stack, &args.live, projects, global)?;
     // A running swarm, or an inventory that lists services, supplies published ports even without stack files.
     if deploys.all.is_empty() && cluster.services.is_none() && !global.quiet {
@@ -344,7 +345,7 @@ fn judge_published_ports(
     // These are the unknown values, such as `${PORT}`, that keep further ports out of `specs`.
     let unknown = planned.add_published(&mut specs);
     Ok(Published {
-        name,
+        labels,
         file,
         planned,
         source,

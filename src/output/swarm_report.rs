@@ -1,13 +1,14 @@
 //! What the reports of `plan` and `ports` have in common: a section for each swarm, and then one list of findings, one
 //! closing paragraph and one verdict.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
 use serde_json::Value;
-use swarm_plan_core::plural::format_count;
+use swarm_plan_core::plural::{NAMED, format_count};
 use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::behavior::stack_labels::StackList;
 use swarm_plan_lint::masking::escape::write_json;
 use termcolor::{ColorSpec, NoColor, WriteColor};
 
@@ -17,7 +18,7 @@ use crate::output::links::WebLinks;
 use crate::output::markdown::{escape_markdown, message_to_markdown};
 use crate::output::plan::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;
-use crate::review::text::{join_abbreviated, join_with_and};
+use crate::review::text::join_with_and;
 
 /// A stack that Docker rejects, and that a report therefore leaves out.
 #[derive(Clone, Debug)]
@@ -35,6 +36,7 @@ pub(crate) struct Rejection {
 pub(crate) struct SwarmSection<T> {
     /// The labels of its stacks, as one phrase.
     pub name: String,
+    pub labels: Vec<String>,
     /// The stack file, if the swarm has one stack and another stack has the same name.
     pub file: Option<String>,
     /// The path of its inventory.
@@ -42,6 +44,20 @@ pub(crate) struct SwarmSection<T> {
     /// `None` if Docker rejects all of its stacks.
     pub content: Option<T>,
     pub rejections: Vec<Rejection>,
+}
+
+impl<T> SwarmSection<T> {
+    /// Returns the same swarm with another content.
+    pub(super) fn with_content<U>(&self, content: Option<U>) -> SwarmSection<U> {
+        SwarmSection {
+            name: self.name.clone(),
+            labels: self.labels.clone(),
+            file: self.file.clone(),
+            inventory: self.inventory.clone(),
+            content,
+            rejections: self.rejections.clone(),
+        }
+    }
 }
 
 /// The swarms of a report, in the order of their stacks.
@@ -68,6 +84,7 @@ impl<T> Swarms<T> {
         for group in groups.into_values().filter(|it| it.len() > 1) {
             let names =
                 join_with_and(&group.iter().map(|it| &self.0[*it].name).collect::<Vec<_>>());
+            let labels = group.iter().flat_map(|it| self.0[*it].labels.clone()).collect();
             for copy in &group[1..] {
                 self.0[*copy].content = None;
             }
@@ -76,6 +93,7 @@ impl<T> Swarms<T> {
                 on_merged(content, &names);
             }
             first.name = names;
+            first.labels = labels;
             first.file = None;
         }
     }
@@ -84,6 +102,7 @@ impl<T> Swarms<T> {
     pub(crate) fn one(content: T) -> Self {
         let section = SwarmSection {
             name: String::new(),
+            labels: Vec::new(),
             file: None,
             inventory: None,
             content: Some(content),
@@ -94,19 +113,18 @@ impl<T> Swarms<T> {
 
     /// Returns the same swarms with other contents.
     pub(super) fn map<U>(&self, convert: impl Fn(&T) -> U) -> Swarms<U> {
-        let sections = self.0.iter().map(|it| SwarmSection {
-            name: it.name.clone(),
-            file: it.file.clone(),
-            inventory: it.inventory.clone(),
-            content: it.content.as_ref().map(&convert),
-            rejections: it.rejections.clone(),
-        });
+        let sections = self.0.iter().map(|it| it.with_content(it.content.as_ref().map(&convert)));
         Swarms(sections.collect())
     }
 
     /// Returns the name and the content of each swarm that has a stack that Docker accepts.
     pub(super) fn named(&self) -> impl Iterator<Item = (&str, &T)> {
         self.0.iter().filter_map(|it| Some((it.name.as_str(), it.content.as_ref()?)))
+    }
+
+    /// Like [`Self::named`], with the labels of its stacks in place of its name.
+    pub(super) fn labelled(&self) -> impl Iterator<Item = (&[String], &T)> {
+        self.0.iter().filter_map(|it| Some((&it.labels[..], it.content.as_ref()?)))
     }
 
     pub(super) fn contents(&self) -> impl Iterator<Item = &T> {
@@ -250,12 +268,7 @@ impl<T> Swarms<T> {
         }
         swarm_blocks.sort_by_key(|it| std::cmp::Reverse(it.severity));
 
-        let blocks = rejected.chain(swarm_blocks).map(|mut block| {
-            if !shows_all {
-                block.notes.retain(|it| !block.docker_notes.contains(it));
-            }
-            block
-        });
+        let blocks = rejected.chain(swarm_blocks).map(|it| it.quoting_docker(shows_all));
         let mut blocks = group_by_remedy(blocks, shows_all);
         drop_repeated_notes(&mut blocks);
         // The same file can be deployed to several swarms, and have a problem on only one.
@@ -282,12 +295,27 @@ impl<T> Swarms<T> {
             (rejected, None) => rejected.unwrap_or_default(),
             (None, Some(SwarmResult { subject: None, text })) => text,
             (None, Some(SwarmResult { subject: Some(subject), text })) => {
-                format!("{subject}: {text}")
+                format!("{}: {text}", self.name_subject(&subject))
             }
             (Some(rejected), Some(SwarmResult { subject, text })) => {
+                let subject = subject.map(|it| self.name_subject(&it));
                 let subject = subject.as_deref().unwrap_or("the other stacks");
                 format!("{rejected}; in {subject}, {text}")
             }
+        }
+    }
+
+    /// Words the subject of a verdict, with as many names as the rejected stacks leave room for.
+    fn name_subject(&self, subject: &VerdictSubject) -> String {
+        let labels = match subject {
+            VerdictSubject::Count(text) => return text.clone(),
+            VerdictSubject::Stacks(labels) => labels,
+        };
+        let rejected: BTreeSet<_> = self.rejections().map(|it| &it.label).collect();
+        let accepted = labels.iter().filter(|it| !rejected.contains(it));
+        match NAMED.saturating_sub(rejected.len()) {
+            0 => format_count(accepted.count(), "other stack"),
+            room => StackList::of(accepted).at_most(room),
         }
     }
 
@@ -304,7 +332,7 @@ impl<T> Swarms<T> {
         let rest = if others.is_empty() {
             String::new()
         } else {
-            format!("; it will also reject {}", join_abbreviated(&others))
+            format!("; it will also reject {}", StackList::of(others).at_most(NAMED - 1))
         };
         Some(format!("Docker will reject {}: {cause}{rest}", first.label))
     }
@@ -313,8 +341,27 @@ impl<T> Swarms<T> {
 /// What a verdict says about the stacks that Docker accepts.
 pub(super) struct SwarmResult {
     /// The stacks that the `text` is about, or `None` for all.
-    pub subject: Option<String>,
+    pub subject: Option<VerdictSubject>,
     pub text: String,
+}
+
+/// The stacks that a verdict is about.
+pub(super) enum VerdictSubject {
+    /// Their labels, with those of the failing stacks first.
+    Stacks(Vec<String>),
+    /// A phrase that names none of several, such as `12 stacks`.
+    Count(String),
+}
+
+impl VerdictSubject {
+    /// Takes the `title` of a swarm that has this number of `stacks`. It is the label of the only one, or else counts them.
+    pub(super) fn of_title(title: &str, stacks: usize) -> Self {
+        if stacks > 1 {
+            Self::Count(title.to_owned())
+        } else {
+            Self::Stacks(vec![title.to_owned()])
+        }
+    }
 }
 
 impl SwarmResult {

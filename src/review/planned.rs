@@ -30,12 +30,11 @@ use swarm_plan_project::deploy::{InputError, StackDeploy};
 
 use crate::review::connections::Connections;
 use crate::review::reported_finding::{DisprovedPart, ReportedFinding};
-use crate::review::text::join_abbreviated;
 use crate::review::{connections, status_findings};
 
-/// Names the swarm after the labels of its chosen stacks.
-pub(crate) fn swarm_name(deploys: &SwarmDeploys) -> String {
-    join_abbreviated(&deploys.chosen().map(StackDeploy::label).collect::<Vec<_>>())
+/// Returns the labels of the chosen stacks of a swarm, after which a report names it.
+pub(crate) fn chosen_labels(deploys: &SwarmDeploys) -> Vec<String> {
+    deploys.chosen().map(StackDeploy::label).collect()
 }
 
 /// Returns the last file of the only chosen stack, if other stacks share its name and its label lacks that file.

@@ -51,8 +51,11 @@ pub(crate) struct SwarmPlan<'a> {
     /// The unknown values that decide how many tasks of a service run, or where, by the service's full name.
     pub unknown_placement: &'a BTreeMap<String, ServiceUnknowns>,
     pub stand_ins: &'a StandIns,
-    /// Whether Swarm's random order decides how many tasks recover from `--down` or `--drain`.
-    pub recovery_varies: bool,
+    /// The indexes of the services whose recovery from `--down` or `--drain` depends on Swarm's random order.
+    pub left_to_chance: &'a [usize],
+    /// What `--down` would find for each of the plan's failures. Empty unless the report is a page that lets its reader
+    /// choose one.
+    pub failure_statuses: &'a [PlanStatus],
     /// The kind of each external object that has to be created before the deploy.
     pub missing_objects: &'a [Object],
     /// The findings that affect the verdict.
@@ -65,6 +68,16 @@ pub(crate) struct SwarmPlan<'a> {
     pub network_users: &'a [(&'a str, &'a str)],
     pub connections: &'a Connections,
     pub entrances: &'a InboundRoutes,
+}
+
+/// What is decided about a plan, which depends on the failure that it is asked about.
+#[derive(Clone, Debug)]
+pub(crate) struct PlanStatus {
+    pub status: DeployStatus,
+    /// Whether the problems of the plan rest on no guess.
+    pub is_certain: bool,
+    /// The indexes of the services whose recovery depends on Swarm's random order.
+    pub left_to_chance: Vec<usize>,
 }
 
 /// The nodes on which a plan is simulated if the real ones are not known.
@@ -106,7 +119,8 @@ impl<'a> SwarmPlan<'a> {
             gaps: None,
             unknown_placement: &NOTHING_UNKNOWN,
             stand_ins: StandIns::NONE,
-            recovery_varies: false,
+            left_to_chance: &[],
+            failure_statuses: &[],
             missing_objects: &[],
             status_findings: &[],
             findings_by_stack: &[],
@@ -138,6 +152,22 @@ impl<'a> SwarmPlan<'a> {
     pub(crate) fn on_remaining_nodes(&self) -> Option<Self> {
         let plan = if self.plan.what_if.is_some() { self.after_loss? } else { self.plan };
         self.plan.quorum.is_kept().then_some(Self { plan, ..*self })
+    }
+
+    /// Returns what `--down` reports. `asked` is the plan with one of its failures as the question, which has this `status`.
+    pub(crate) fn with_failure(&self, asked: &'a Plan<'a>, status: &'a PlanStatus) -> Self {
+        Self {
+            plan: asked,
+            status: status.status,
+            is_certain: status.is_certain,
+            left_to_chance: &status.left_to_chance,
+            ..self.showing_nodes()
+        }
+    }
+
+    /// Whether Swarm's random order decides how many tasks recover from `--down` or `--drain`.
+    pub(crate) fn recovery_varies(&self) -> bool {
+        !self.left_to_chance.is_empty()
     }
 
     /// Whether the report has only what the files prove, and not the result on the assumed nodes.

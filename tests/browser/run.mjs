@@ -8,10 +8,10 @@
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 
 const [program, tools] = process.argv.slice(2).map((it) => resolve(it));
 const load = createRequire(join(tools, "package.json"));
@@ -20,16 +20,20 @@ const stories = join(import.meta.dirname, "../../fixtures/plan");
 const names = readdirSync(stories, { withFileTypes: true }).filter((it) => it.isDirectory()).map((it) => it.name);
 const work = mkdtempSync(join(tmpdir(), "swarm-plan-pages-"));
 
-/** Returns the plan of a directory with `stack.yml`, `nodes.yml` and optionally `args`. */
-function plan(folder, format) {
+/** Returns the plan of a directory with `stack.yml`, `nodes.yml` and optionally `args`, with some `more` arguments. */
+function plan(folder, format, ...more) {
   let args = "";
   try { args = readFileSync(join(folder, "args"), "utf8"); } catch { /* The file is optional. */ }
   const name = folder.endsWith("running") ? "running" : "shop";
-  const options = ["plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", name, "--format", format, ...args.split(/\s+/).filter(Boolean)];
+  const options = ["plan", "-c", "stack.yml", "-n", "nodes.yml", "-s", name, "--format", format, ...args.split(/\s+/).filter(Boolean), ...more];
   const done = spawnSync(program, options, { cwd: folder, encoding: "utf8", maxBuffer: 1 << 28 });
   assert.ok(done.status === 0 || done.status === 1, `${folder}: ${done.stderr}`);
   return done.stdout;
 }
+
+/** Returns the last line of a plan as a page shows it: with its sign, but without backticks and the option for a section. */
+const verdictOf = (report) => report.trimEnd().split("\n").at(-1).replaceAll("`", "").replace(" (--show updates)", "").replace(/^\?/, "!");
+const headingOf = async (page) => (await page.locator(".verdict:has(h1)").locator(".sign, h1").allInnerTexts()).join(" ");
 
 /** Returns a new directory with these `files`. An object is written as JSON, which is valid YAML. */
 function folderWith(files) {
@@ -158,6 +162,50 @@ function pagesBySize() {
 }
 const bySize = pagesBySize();
 
+/** Returns a repository with a proxy on each manager and nine stacks behind it, whose `web` has an uncommitted new image. */
+function tenStacks() {
+  const apps = ["shop", "blog", "wiki", "chat", "mail", "photos", "tickets", "billing", "status"];
+  const networks = { public: { external: true } };
+  const traefik = { image: "traefik:v3.3", command: ["--providers.swarm", "--providers.swarm.exposedByDefault=false", "--entrypoints.web.address=:80"], networks: ["public"],
+    ports: [{ target: 80, published: 80, mode: "host" }], volumes: ["/var/run/docker.sock:/var/run/docker.sock"], deploy: { mode: "global", placement: { constraints: ["node.role == manager"] } } };
+  const stack = (name, at, tag) => ({ networks, services: {
+    web: { image: `example/${name}:${tag}`, environment: { DB_HOST: "db" }, networks: ["public", "default"], deploy: { replicas: 2, labels: ["traefik.enable=true", "traefik.swarm.network=public",
+      `traefik.http.routers.${name}.rule=Host(\`${name}.example.org\`)`, `traefik.http.services.${name}.loadbalancer.server.port=80`] } },
+    db: { ...placed(`== w${1 + (at % 2)}`), ports: [`${5400 + at}:5432`] },
+  } });
+  const cwd = folderWith({
+    "nodes.yml": "managers: {m1: {zone: a}, m2: {zone: b}, m3: {zone: c}}\nworkers: {w1: {zone: a}, w2: {zone: b}, w3: {zone: c}}\n",
+    "deploy.sh": ["proxy", ...apps].map((it) => `docker stack deploy -c ${it}.yml ${it}\n`).join(""),
+    "proxy.yml": { services: { traefik }, networks },
+    ...Object.fromEntries(apps.map((name, at) => [`${name}.yml`, stack(name, at, "1.4")])),
+  });
+  spawnSync("sh", ["-c", "git init -q && git add . && git -c user.name=test -c user.email=test@example.org commit -qm first"], { cwd });
+  apps.forEach((name, at) => writeFileSync(join(cwd, `${name}.yml`), JSON.stringify(stack(name, at, "1.5"))));
+  return cwd;
+}
+const ten = tenStacks();
+const inTenStacks = (...args) => spawnSync(program, args, { cwd: ten, encoding: "utf8", maxBuffer: 1 << 28 }).stdout;
+const SCREENS = [{ width: 1280, height: 900 }, { width: 390, height: 800 }];
+
+/** Waits until the page has reacted to a scroll or to a new focus. */
+const settle = (page) => page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+
+/** Whether the reader can see an element: its start and its middle are in the window, and nothing covers them. */
+const canBeSeen = (locator) => locator.evaluate((element) => {
+  const { left, top, width, height } = element.getBoundingClientRect();
+  return [top + 5, top + Math.min(height / 2, 60)].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
+});
+
+/** Scrolls an element to the `start`, the `center` or the `end` of the window, and clicks it there. Returns where it was. */
+async function clickAt(locator, block) {
+  await locator.evaluate((element, at) => element.scrollIntoView({ block: at }), block);
+  await settle(locator.page());
+  const box = await locator.boundingBox();
+  await locator.page().mouse.click(box.x + box.width / 2, box.y + Math.min(box.height / 2, 20));
+  await settle(locator.page());
+  return box;
+}
+
 const layouts = (page) => page.locator(".drawing").evaluateAll((them) => [...new Set(them.map((it) => it.dataset.layout))]);
 
 /** Returns the boxes of the map that are cut off or covered, and the arrows that cross a box or miss their own. */
@@ -190,10 +238,10 @@ const tests = {
       const [text, facts] = [plan(folder, "html"), JSON.parse(plan(folder, "json"))];
       const { page, done } = await open(story, text);
       await openAll(page);
-      assert.equal(await page.locator("h1").innerText(), plan(join(stories, story), "human").trimEnd().split("\n").at(-1).slice(2).replaceAll("`", ""));
+      assert.equal(await headingOf(page), verdictOf(plan(folder, "human")));
       assert.doesNotMatch(await page.locator("main").innerText(), /`|\b(undefined|NaN)\b/, story);
       assert.equal(await page.locator(".node").count(), facts.nodes.length, story);
-      assert.equal(await page.locator("[data-update]").count(), facts.update.length, story);
+      if (!facts.what_if) assert.equal(await page.locator("[data-update]").count(), facts.quorum.kept ? facts.update.length : 0, story);
       const pending = await page.locator("[data-pending]").evaluateAll((them) => them.flatMap((it) => it.dataset.pending.split(" ")));
       assert.deepEqual(pending.sort(), facts.pending.map((it) => it.service).sort(), story);
       const chips = await page.locator(".nodes .task:not(.came)").allInnerTexts();
@@ -713,7 +761,7 @@ const tests = {
 
   async "the heading is the verdict of the terminal, also after a scenario"() {
     const folder = folderWith({ "nodes.yml": THREE_NODES, "stack.yml": { services: { db: placed("== w1"), api: { image: "api:1", environment: { DB_HOST: "db" } } } } });
-    const verdict = plan(folder, "human").trimEnd().split("\n").at(-1).slice(2);
+    const verdict = verdictOf(plan(folder, "human")).slice(2);
     assert.match(verdict, /updates interrupt db/);
     const { page, done } = await open("heading", plan(folder, "html"));
     assert.equal(await page.locator("h1").innerText(), verdict);
@@ -750,7 +798,7 @@ const tests = {
 
   async "tasks that never ran are not said to recover"() {
     const web = { image: "web:1", deploy: { replicas: 3 } };
-    for (const [services, expected] of [[{ web }, /^shop: all tasks will recover without w1$/], [{ web, lost: placed("== none") }, /^shop: the tasks that were running will recover without w1\. With all nodes, 1 of 4 tasks cannot run/]]) {
+    for (const [services, expected] of [[{ web }, /^shop: all tasks will recover if w1 fails$/], [{ web, lost: placed("== none") }, /^shop: 1 of 4 tasks cannot run .*; apart from that, all tasks will recover if w1 fails$/]]) {
       const { page, done } = await open("never", pageOf(services), {}, "#without=w1");
       assert.match(await page.locator("h1").innerText(), expected);
       await done();
@@ -781,7 +829,7 @@ const tests = {
     const before = await rowsOfServices(page);
     await page.locator('[data-node="w2"]').click();
     const told = await page.locator("[data-lost]").innerText();
-    assert.match(told, /^Without w2, for the tasks of shop[^]*leaves out what they need from other stacks/);
+    assert.match(told, /^Without w2, for the tasks of shop[^]*can miss what they need from other stacks/);
     assert.doesNotMatch(told, /no outage/);
     await page.locator('[data-node="w1"]').click();
     assert.equal((await rowsOfServices(page))[1][2], "0/1 ✗");
@@ -880,6 +928,229 @@ const tests = {
       assert.match(await page.locator("#services").innerText(), /shop_web-\{\{ zone \}\}/);
       assert.doesNotMatch(await page.locator("main").innerText(), /ZONE/);
     }
+    await done();
+  },
+
+  async "the heading of a scenario is the verdict of --down, for every node of the fixtures"() {
+    // Without w1, the order of the scheduler decides whether d still fits.
+    const reserving = (memory) => ({ image: "app:1", deploy: { resources: { reservations: { memory } } } });
+    const crowded = folderWith({ "nodes.yml": "nodes: {m1: {role: manager, memory: 2GiB}, w1: {memory: 3GiB}, w2: {memory: 3GiB}}\n",
+      "stack.yml": { services: { a: reserving("1G"), b: reserving("1G"), c: reserving("1G"), d: reserving("2G") } } });
+    assert.match(plan(crowded, "human", "--down", "w1"), /depends on chance/);
+    // A story that has its own `--down` or `--drain` lets the reader choose once that is left out.
+    const folders = names.map((story) => {
+      const folder = join(mkdtempSync(join(work, "story-")), story);
+      cpSync(join(stories, story), folder, { recursive: true });
+      if (existsSync(join(folder, "args"))) writeFileSync(join(folder, "args"), readFileSync(join(folder, "args"), "utf8").replace(/--(down|drain)[ =]\S+/g, ""));
+      return folder;
+    });
+    let count = 0;
+    for (const folder of [...folders, crowded]) {
+      const { page, done } = await open("losses", plan(folder, "html"));
+      for (const name of await page.locator('[data-node][title^="Show"]').evaluateAll((them) => them.map((it) => it.dataset.node))) {
+        await page.locator(`[data-node="${name}"]`).dispatchEvent("click");
+        assert.equal(await headingOf(page), verdictOf(plan(folder, "human", "--down", name)), `${basename(folder)} without ${name}`);
+        count += 1;
+      }
+      await done();
+    }
+    assert.ok(count > 40, `${count} nodes`);
+  },
+
+  async "a scenario has the sentences of --down, and its figures agree with its heading"() {
+    const { page, done } = await open("sentences", inTenStacks("plan", "--format", "html"));
+    for (const name of ["m1", "w1"]) {
+      await page.locator(`[data-node="${name}"]`).dispatchEvent("click");
+      await openAll(page);
+      const terminal = inTenStacks("plan", "--down", name).replaceAll("`", "");
+      const card = (await page.locator("[data-lost]").innerText()).replace(/\s+/g, " ");
+      const sentences = terminal.match(/(?<=^ +\S* {2,})\S.*|^\d of 3 managers.*|^If the leader.*/gm);
+      assert.ok(sentences.length > 5, terminal);
+      assert.deepEqual(sentences.filter((it) => !card.includes(it)), [], name);
+      assert.equal(await headingOf(page), verdictOf(terminal));
+    }
+    await page.locator('[data-node="m1"]').dispatchEvent("click");
+    assert.match(await page.locator("h1").innerText(), /except those of global services/);
+    assert.match(await page.locator(".tiles").innerText(), /^29 of 29\s+tasks have a node/);
+    await done();
+  },
+
+  async "the heading follows a scenario although Docker rejects another stack, or a stack might not be deployed"() {
+    const files = { "nodes.yml": THREE_NODES, "blog.yml": { services: { web: placed("== w1") } } };
+    const rejected = folderWith({ ...files, "shop.yml": { services: { web: { image: "app:1", replica: 1 } } }, "deploy.sh": "docker stack deploy -c blog.yml blog\ndocker stack deploy -c shop.yml shop\n" });
+    const doubtful = folderWith({ ...files, "shop-stack.yml": { services: { web: placed("== w2") } }, "deploy.sh": "docker stack deploy -c blog.yml blog\n" });
+    for (const cwd of [rejected, doubtful]) {
+      const run = (...args) => spawnSync(program, ["plan", ...args], { cwd, encoding: "utf8" }).stdout;
+      const { page, done } = await open("others", run("--format", "html"));
+      for (const name of ["w1", "w2"]) {
+        await page.locator(`[data-node="${name}"]`).click();
+        assert.equal(await headingOf(page), verdictOf(run("--down", name)));
+      }
+      await page.keyboard.press("Escape");
+      assert.equal(await headingOf(page), verdictOf(run()));
+      await done();
+    }
+  },
+
+  async "the page of a rejected stack has its verdict and its errors"() {
+    const folder = folderWith({ "nodes.yml": THREE_NODES, "stack.yml": { services: { web: { image: "app:1", enviroment: {} }, api: { image: "app:1", depends_on: { web: {} } } } } });
+    const { page, done } = await open("rejected", plan(folder, "html"));
+    assert.equal(await headingOf(page), verdictOf(plan(folder, "human")));
+    assert.equal(await page.locator(".finding").filter({ hasText: /enviroment|depends_on/ }).count(), 2);
+    await done();
+  },
+
+  async "the card of a lost node names routes, callers and ports, also for one stack and in a diff"() {
+    const pages = [[inTenStacks("plan", "--format", "html"), "#stack=shop"], [inTenStacks("plan", "shop", "--format", "html"), ""], [inTenStacks("diff", "HEAD", "shop", "--format", "html"), ""]];
+    for (const [text, hash] of pages) {
+      const { page, done } = await open("affected", text, {}, hash);
+      await openAll(page);
+      await page.locator('[data-node="w1"]').click();
+      const card = await page.locator("[data-lost]").innerText();
+      assert.match(card, /routes affected: shop\.example\.org\n[^]*Affects shop_web, which calls it[^]*port 5400 will not answer/);
+      assert.doesNotMatch(card, /wiki/);
+      await page.locator('[data-node="m2"]').click();
+      assert.match(await page.locator("[data-lost]").innerText(), /m2 will stop answering on port 80/);
+      assert.doesNotMatch(await page.locator("[data-lost]").innerText(), /routes affected/);
+      await done();
+    }
+  },
+
+  async "with --down or --drain, capacity and updates are those of the remaining nodes"() {
+    const web = { image: "web:1", deploy: { replicas: 2, update_config: { order: "start-first" }, resources: { reservations: { memory: "1G" } }, placement: { constraints: ["node.role == worker"] } } };
+    const migrate = { image: "web:1", deploy: { mode: "replicated-job", placement: { constraints: ["node.hostname == w1"] } } };
+    const folder = folderWith({ "nodes.yml": "nodes: {m1: {role: manager}, w1: {memory: 2GiB}, w2: {memory: 2GiB}}\n", "stack.yml": { services: { web, migrate } } });
+    for (const [args, more, update, badge] of [[[], "2", /takes about/, []], [["--down", "w1"], "0", /cannot finish/, ["lost"]], [["--drain", "w1"], "0", /cannot finish/, ["drained"]]]) {
+      const { page, done } = await open("remaining", plan(folder, "html", ...args));
+      await openAll(page);
+      assert.equal(await page.locator("#room td").first().innerText(), more);
+      assert.match(await page.locator('[data-update="shop_web"] > summary').innerText(), update);
+      assert.deepEqual(await page.locator('[data-node="w1"] .badge').allInnerTexts(), badge);
+      assert.equal(await page.locator('[data-task="shop_migrate"]').count(), args.length ? 0 : 1);
+      assert.equal((await rowsOfServices(page)).find(([name]) => name === "shop_migrate").includes("w1"), !args.length);
+      assert.equal(/Swarm notices a failure/.test(await page.locator("main").innerText()), args[0] === "--down");
+      await done();
+    }
+    const { page, done } = await open("remaining", plan(folder, "html", "--down", "m1"));
+    assert.match((await page.locator("#updates, #room").allTextContents()).join(), /Without a quorum, no update.*Without a quorum, no more tasks/);
+    await done();
+  },
+
+  async "nothing that fails is green"() {
+    const green = (page, selector) => page.locator(`${selector}, ${selector} *`).evaluateAll((them) => them.filter((it) => getComputedStyle(it).color === "rgb(20, 115, 58)").map((it) => it.textContent));
+    for (const [story, selector, isGreen] of [["fits", "#updates", true], ["update-stuck", '[data-update]:has(summary:has-text("cannot finish"))', false], ["pending-by-constraint", "#pending", false]]) {
+      const { page, done } = await open("green", plan(join(stories, story), "html"));
+      await openAll(page);
+      assert.ok(await page.locator(selector).count());
+      assert.equal((await green(page, selector)).length > 0, isGreen, story);
+      await done();
+    }
+    const db = { image: "app:1", volumes: ["data:/data"], deploy: { placement: { constraints: ["node.role == worker"] } } };
+    const moved = await open("green", plan(folderWith({ "nodes.yml": THREE_NODES, "stack.yml": { services: { db }, volumes: { data: {} } } }), "html"));
+    await moved.page.locator(".node:has(.task)").click();
+    assert.match(await moved.page.locator("[data-lost]").innerText(), /empty volume/);
+    assert.deepEqual(await green(moved.page, "[data-lost]"), []);
+    await moved.done();
+    const rejected = await open("green", diff(folderWith({ "old.yml": { services: { a: { image: "app:1" } } }, "new.yml": { services: { a: { image: "app:1" }, b: { image: "app:1", replica: 1 } } } })));
+    assert.deepEqual(await green(rejected.page, ".change > p"), []);
+    assert.match(await rejected.page.locator(".change").innerText(), /is new/);
+    await rejected.done();
+  },
+
+  async "a link to a section has the current scenario"() {
+    const { page, done } = await open("current", bySize[40], {}, "#without=m1");
+    const link = () => page.locator("#contents a", { hasText: "Capacity" }).getAttribute("href");
+    await page.locator('[data-node="w1"]').click();
+    assert.equal(await link(), "#without=w1&section=room");
+    await page.keyboard.press("Escape");
+    assert.equal(await link(), "#section=room");
+    await done();
+  },
+
+  async "a link to an unknown node or stack says so"() {
+    const text = inTenStacks("plan", "--format", "html");
+    for (const [hash, expected] of [["#without=w9&section=room", /no node w9/], ["#stack=gone&without=w1", /no stack gone, so the page shows all stacks\.$/], ["#swarm=7", /no plan of a swarm 7/], ["#stack=shop&without=zone+a", null]]) {
+      const { page, done } = await open("unknown", text, {}, hash);
+      const notice = page.locator("#unknown-link");
+      if (expected) {
+        assert.match(await notice.innerText(), expected);
+        assert.ok(await canBeSeen(notice), hash);
+        await page.locator('[data-node="w2"]').click();
+      }
+      assert.equal(await notice.count(), 0, hash);
+      await done();
+    }
+  },
+
+  async "a clicked node doesn't move, and its result is in view"() {
+    const pages = { plan: inTenStacks("plan", "--format", "html"), diff: inTenStacks("diff", "HEAD", "--format", "html"), small: pageOf({ db: placed("== w1") }) };
+    for (const viewport of SCREENS) {
+      for (const [kind, text] of Object.entries(pages)) {
+        const { page, done } = await open("still", text, { viewport });
+        if (kind === "diff") await page.locator("#outcome > summary").nth(3).click();
+        for (const [name, block] of [["w1", "center"], ["m1", "start"], ["w2", "end"]]) {
+          const node = page.locator(`[data-node="${name}"]:visible`);
+          const where = `${kind} at ${viewport.width} pixels, ${name} at the ${block}`;
+          const before = await clickAt(node, block);
+          const isInPlace = async () => { const { x, y } = await node.boundingBox(); return Math.abs(x - before.x) <= 1 && Math.abs(y - before.y) <= 1; };
+          assert.ok(await isInPlace() && await canBeSeen(node), where);
+          const titles = await page.locator("h3:visible", { hasText: `Without ${name}` }).all();
+          assert.ok((await Promise.all(titles.map(canBeSeen))).includes(true), where);
+          if (process.env.SCREENSHOTS) await page.screenshot({ path: join(process.env.SCREENSHOTS, `click-${kind}-${viewport.width}-${name}.png`) });
+          await page.keyboard.press("Escape");
+          assert.ok(await isInPlace(), `${where}, after Escape`);
+        }
+        await done();
+      }
+    }
+  },
+
+  async "the keyboard's focus stays in view"() {
+    for (const viewport of SCREENS) {
+      const { page, done } = await open("seen", inTenStacks("plan", "--format", "html"), { viewport });
+      const isFocusSeen = async (step) => {
+        await settle(page);
+        assert.ok(await canBeSeen(page.locator(":focus")), `${step} at ${viewport.width} pixels`);
+      };
+      await page.locator('[data-node="m1"]').press("Enter");
+      for (let presses = 0; presses < 5; presses++) {
+        await page.keyboard.press("ArrowDown");
+        await isFocusSeen("the next node");
+      }
+      await page.locator("[data-lost] button").press("Enter");
+      await isFocusSeen("the node that is brought back");
+      await page.locator("#losses > summary").press("Enter");
+      await page.locator("#losses button", { hasText: /^w1$/ }).press("Enter");
+      await isFocusSeen("the result of a row of the failures");
+      assert.equal(await page.locator('[data-lost="w1"]:focus').count(), 1);
+      await done();
+    }
+  },
+
+  async "the map's panel doesn't cover the selected service, and Escape closes it"() {
+    for (const viewport of SCREENS) {
+      const { page, done } = await open("panel", bySize[40], { viewport }, "#without=w1");
+      const [box, panel] = [page.locator('.box.service[data-name="shop_auth"]'), page.locator("#map .details")];
+      for (const block of ["end", "center", "start"]) {
+        await clickAt(box, block);
+        const [own, other] = [await box.boundingBox(), await panel.boundingBox()];
+        assert.ok(await canBeSeen(panel) && (other.y >= own.y + own.height || other.y + other.height <= own.y), `${block} at ${viewport.width} pixels`);
+        await page.keyboard.press("Escape");
+        assert.deepEqual([await panel.isVisible(), await box.getAttribute("aria-pressed"), await page.locator("[data-lost]").count()], [false, "false", 1]);
+      }
+      await page.keyboard.press("Escape");
+      assert.equal(await page.locator("[data-lost]").count(), 0);
+      await done();
+    }
+  },
+
+  async "in a diff of several stacks, each stack has its own unchanged services"() {
+    const { page, done } = await open("unchanged", inTenStacks("diff", "HEAD", "-v", "--format", "html"));
+    const parts = await page.locator("main > h2, .listing pre").evaluateAll((them) => them.map((it) => (it.matches("h2") ? it.textContent.split(" ")[0] : it.textContent.match(/^service (\S+)/)[1])));
+    const stacks = ["billing", "blog", "chat", "mail", "photos", "shop", "status", "tickets", "wiki"];
+    assert.deepEqual(parts.filter((it) => !it.startsWith("proxy")), stacks.flatMap((it) => [it, `${it}_db`]));
+    const outcome = page.locator("#outcome", { hasText: "After the deploy: shop" });
+    for (const id of ["services", "placement"]) assert.deepEqual((await outcome.locator(`#${id} tbody th`).allTextContents()).map((it) => it.trim()).sort(), ["shop_db", "shop_web"]);
     await done();
   },
 

@@ -34,6 +34,11 @@ function style(text: string, nonce: string, dark: boolean): string {
     .replaceAll(/color-scheme:\s*light dark/g, `color-scheme: ${dark ? "dark" : "light"}`);
 }
 
+/** Whether a report is a page that is worth showing. One of `plan` has only errors if Docker rejects every stack. */
+export function hasReport(html: string): boolean {
+  return /^\s*<!doctype html>/i.test(html) && !html.includes('id="data">[]</script>');
+}
+
 /** Encodes random bytes as a nonce for the Content Security Policy. */
 export function nonce(random: Uint8Array): string {
   return Buffer.from(random).toString("hex");

@@ -4,6 +4,7 @@ import { execFile } from "node:child_process";
 import { accessSync, constants, mkdirSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import type { Way } from "./install.ts";
+import { hasReport } from "./page.ts";
 import type { Machine } from "./program.ts";
 
 /** The timeout for a command, in milliseconds. */
@@ -38,7 +39,7 @@ export async function version(program: string): Promise<{ version: string } | { 
 export async function pageOf(program: string, args: readonly string[], folder: string): Promise<Result> {
   const { code, out, error } = await execute(program, args, folder);
   const ended = code === 0 || code === 1;
-  if (ended && /^\s*<!doctype html>/i.test(out)) return { page: out };
+  if (ended && hasReport(out)) return { page: out };
   return { refusal: error.trim() || `swarm-plan ended with ${code ?? "a signal"} and printed nothing` };
 }
 

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { nonce, page } from "../src/page.ts";
+import { hasReport, nonce, page } from "../src/page.ts";
 
 const html = (text: string) => `<!doctype html>
 <html><head><meta charset="utf-8">
@@ -37,6 +37,12 @@ test("adds a missing policy, and rejects output that is not HTML", () => {
   assert.ok(page(bare, "abc", true).startsWith('<!doctype html><html><head><meta http-equiv="Content-Security-Policy"'));
   assert.ok(page(bare, "abc", true).includes("<body>$& $1</body>"));
   assert.throws(() => page("error: no such file", "abc", true));
+});
+
+test("a page without any plan is no report", () => {
+  const withPlans = (plans: string) => `<!doctype html><script type="application/json" id="data">${plans}</script>`;
+  assert.ok(hasReport(withPlans("{}")) && hasReport("<!doctype html><main></main>"));
+  assert.ok(!hasReport(withPlans("[]")) && !hasReport("error: no such file"));
 });
 
 test("a nonce is the hex encoding of its bytes", () => {

@@ -222,9 +222,10 @@ impl Arguments {
         }
     }
 
-    /// Whether the report shows the changed lines of configs.
+    /// Whether the report shows the changed lines of configs. Markdown never does, because it is posted.
     pub(super) fn shows_lines(&self, global: &GlobalArgs) -> bool {
-        self.is_for_people() && self.view(global, WIDTH).shows_all()
+        matches!(self.format, args::PlanFormatArg::Human | args::PlanFormatArg::Html)
+            && self.view(global, WIDTH).shows_all()
     }
 
     /// Returns whether the format is the one for terminals.

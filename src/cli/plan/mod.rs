@@ -9,6 +9,7 @@ mod prepare;
 mod print;
 mod scale;
 mod simulate;
+mod status;
 
 pub(super) use arguments::{Arguments, assumptions};
 pub(super) use named_nodes::check_policy;

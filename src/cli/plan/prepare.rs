@@ -20,12 +20,12 @@ use crate::cli::swarm::{self, NodeSource};
 use crate::cli::terminal;
 use crate::output::{PlanFormat, Rejection};
 use crate::review::planned::PlannedSwarm;
-use crate::review::planned::{swarm_name, telling_file};
+use crate::review::planned::{chosen_labels, telling_file};
 
 /// A swarm that is ready for its plan.
 pub(super) struct PreparedSwarm {
-    /// The labels of its chosen stacks, as one phrase.
-    pub name: String,
+    /// The labels of its chosen stacks.
+    pub labels: Vec<String>,
     /// The stack file, if the swarm has one stack and another stack has the same name.
     pub file: Option<String>,
     /// The name of its only stack, or the number of several.
@@ -52,7 +52,7 @@ pub(super) fn prepare(
     projects: &mut OpenProjects,
 ) -> Result<PreparedSwarm, Error> {
     let _phase = Phase::start("judging");
-    let (name, file) = (swarm_name(&deploys), telling_file(&deploys));
+    let (labels, file) = (chosen_labels(&deploys), telling_file(&deploys));
     let draft_inventory = deploys.chosen().find_map(draft_inventory);
     let inventory = deploys.chosen().find_map(|it| it.swarm.nodes.as_deref()).map(path_for_display);
     // Suggested commands reach the swarm that the options name, or else the one that the deploy scripts agree on.
@@ -96,7 +96,7 @@ pub(super) fn prepare(
     let (planned, rejections) = swarm::judge(deploys, cluster, &source, &args.stack, |_| {})?;
     let title = simulation::title(planned.names().into_iter());
     Ok(PreparedSwarm {
-        name,
+        labels,
         file,
         title,
         planned,

@@ -9,12 +9,14 @@ use crate::cli::args::GlobalArgs;
 use crate::cli::error::Error;
 use crate::cli::plan::arguments::Arguments;
 use crate::cli::plan::prepare::PreparedSwarm;
-use crate::cli::plan::simulate::{SimulatedSwarm, simulation_entry};
+use crate::cli::plan::simulate::SimulatedSwarm;
+use crate::cli::plan::status::simulation_entry;
 use crate::cli::terminal::Terminal;
 use crate::cli::{maintenance, page_origin, refusal};
 use crate::output::{
     MaintenanceReport, PlanFormat, PlanReport, ShownSections, SwarmSection, Swarms,
 };
+use crate::review::text::join_abbreviated;
 use crate::review::verdict;
 
 /// Prints the report of `plan` on all `swarms`, and returns its verdict. With `--maintenance`, it has the steps of the
@@ -42,10 +44,11 @@ pub(super) fn report(
     let asks_about_nodes = args.names_nodes() || !args.add.is_empty() || sections.are_about_nodes();
 
     let rejections = swarms.iter().flat_map(|it| &it.rejections);
-    // Rejections go to standard error if the report has no place for them. Without a plan, no HTML page is printed, so
-    // that the editor keeps the last one on the screen and shows the error as a notification.
-    let is_page_empty = format == PlanFormat::Html && simulations.iter().all(Option::is_none);
-    if format == PlanFormat::Json || is_page_empty {
+    // Rejections go to standard error if the report has no place for them. A page without any plan has them too, but
+    // is not worth opening, and the editor shows them as a notification instead.
+    let is_page_without_plan =
+        format == PlanFormat::Html && simulations.iter().all(Option::is_none);
+    if format == PlanFormat::Json || is_page_without_plan {
         rejections.clone().for_each(refusal::report_rejection);
     }
     let mut entries: Vec<_> = rejections.map(|it| Entry::of_rejection(&it.label)).collect();
@@ -76,8 +79,8 @@ pub(super) fn report(
     }
 
     let verdict = verdict::of_command(&entries, Policy::DEPLOY);
-    // Print nothing if the HTML page would have no plan, or if `--quiet` has no failure to report.
-    if is_page_empty || (is_brief && !verdict.fails()) {
+    // `--maintenance` has no page, and `--quiet` reports only a failure.
+    if (is_page_without_plan && args.maintenance) || (is_brief && !verdict.fails()) {
         return Ok(verdict);
     }
 
@@ -103,7 +106,8 @@ pub(super) fn report(
 
 fn section<T>(swarm: &PreparedSwarm, content: Option<T>) -> SwarmSection<T> {
     SwarmSection {
-        name: swarm.name.clone(),
+        name: join_abbreviated(&swarm.labels),
+        labels: swarm.labels.clone(),
         file: swarm.file.clone(),
         inventory: swarm.inventory.clone(),
         content,

@@ -8,9 +8,8 @@ use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{self, Plan};
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
-use swarm_plan_lint::analysis::outcome::{self, DeployStatus, PlanBasis};
 use swarm_plan_lint::analysis::swarm::{PlanQuestion, ShownPlan};
-use swarm_plan_lint::analysis::verdict::{Entry, Policy, ProblemAssessment};
+use swarm_plan_lint::analysis::verdict::Entry;
 use swarm_plan_project::remote::progress::TransientProgressBar;
 use swarm_plan_project::repository::phase::Phase;
 
@@ -19,11 +18,11 @@ use crate::cli::diff::is_outside_git;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::plan::arguments::{Arguments, assumptions};
 use crate::cli::plan::prepare::PreparedSwarm;
+use crate::cli::plan::status::StatusFacts;
 use crate::output::{PlanFormat, PlanSection};
 use crate::review::reported_finding::{DisprovedPart, ReportedFinding};
-use crate::review::simulation::{AssumedNodes, SwarmPlan};
-use crate::review::single_points::SinglePoints;
-use crate::review::{single_points, verdict};
+use crate::review::simulation::{AssumedNodes, PlanStatus, SwarmPlan};
+use crate::review::single_points::{self, SinglePoints};
 
 /// The plan of a swarm with its problems. It owns what a [`SwarmPlan`] borrows.
 pub(super) struct SimulatedSwarm<'p> {
@@ -35,11 +34,8 @@ pub(super) struct SimulatedSwarm<'p> {
     single_points: OnceCell<Option<SinglePoints>>,
     /// The problems of the stacks in the plan.
     pub entries: Vec<Entry>,
-    status: DeployStatus,
-    /// Whether the failures of the plan rest on no assumption.
-    is_certain: bool,
-    /// Whether chance decides how the swarm recovers.
-    recovery_varies: bool,
+    status: PlanStatus,
+    failure_statuses: Vec<PlanStatus>,
     stacks: Vec<&'p str>,
     labels: Vec<&'p str>,
     network_users: Vec<(&'p str, &'p str)>,
@@ -69,46 +65,27 @@ impl<'p> SimulatedSwarm<'p> {
         if planned.accepted.is_empty() {
             return Ok(None);
         }
-        let ShownPlan { plan, after_loss, failures, is_certain: is_simulation_certain } =
+        let ShownPlan { plan, after_loss, failures, is_certain, doubtful_losses } =
             simulate(prepared, args, global)?;
 
-        // The status starts from the problems of the plan, such as a pending task, and two flags then bound it. Without
-        // `is_certain`, a failure in the simulation is lowered to a risk. With `has_unknown`, a plan that works is
-        // raised to a risk.
-        //
-        // A failure is certain if three things hold. It does not need a stack that may not be deployed at all
-        // (`is_simulation_certain`). The nodes are neither assumed nor from an inventory that we could only partly
-        // read. And it is not confined to *doubted* services, whose placement rests on a default or a placeholder, such
-        // as `${ZONE:-a}`.
         let status_findings = planned.status_findings();
-        let doubted = status_findings.iter().filter_map(|it| it.doubted_service.as_deref());
-        let knows_nodes = source.assumed().is_none() && source.half_read().is_none();
-        let is_certain =
-            is_simulation_certain && knows_nodes && !outcome::fails_only_for(&plan, doubted);
-
         let unknown_placement = planned.unknown_placement();
-        // After the loss of a node, Swarm's random order can decide which service gets the remaining room.
-        let recovery_varies = !plan.left_to_chance().is_empty();
         let mut gaps = planned.gaps();
         gaps.extend(unread_stacks);
-        let basis = PlanBasis {
-            lacks_node_sizes: gaps.iter().any(|(kind, _)| kind == GapKind::NodeSizes),
+        let facts = StatusFacts {
+            findings: &status_findings,
+            failures: &failures,
             stacks: planned.accepted.iter().map(|it| it.status).max().unwrap_or_default(),
-            // The first four reasons leave open how many tasks run, or where.
-            has_unknown: !unknown_placement.is_empty()
-                || source.half_read().is_some()
-                || recovery_varies
-                || !failures.possible_losses(&plan).is_empty()
-                // This one is a known fact, but needs the same status. A global service that matches no node has no
-                // pending task, so the plan alone would seem to work.
-                || plan.without_node().next().is_some(),
-            is_certain,
+            knows_nodes: source.assumed().is_none() && source.half_read().is_none(),
+            has_unknown_input: !unknown_placement.is_empty() || source.half_read().is_some(),
+            lacks_node_sizes: gaps.iter().any(|(kind, _)| kind == GapKind::NodeSizes),
         };
-
-        // The verdict weighs one entry for each finding that affects the status, and one for the simulation as a whole.
-        let mut entries: Vec<_> = status_findings.iter().map(|it| it.entry(plan.stack)).collect();
-        entries.push(simulation_entry(plan.stack, outcome::status_of_plan(&plan, basis)));
-        let verdict = verdict::decide(&entries, Policy::DEPLOY);
+        let (status, entries) = facts.decide(&plan, is_certain, plan.left_to_chance());
+        let failure_statuses = if offers_failures(args) {
+            facts.decide_each_failure(&plan, &doubtful_losses)
+        } else {
+            Vec::new()
+        };
 
         Ok(Some(Self {
             prepared,
@@ -116,9 +93,8 @@ impl<'p> SimulatedSwarm<'p> {
             after_loss,
             failures,
             entries,
-            status: verdict.status(),
-            is_certain,
-            recovery_varies,
+            status,
+            failure_statuses,
             stacks: planned.names(),
             labels: planned.labels(),
             network_users: planned.network_users(),
@@ -159,14 +135,15 @@ impl<'p> SimulatedSwarm<'p> {
             labels: &self.labels,
             network_users: &self.network_users,
             rejected: &self.rejected,
-            status: self.status,
-            is_certain: self.is_certain,
+            status: self.status.status,
+            is_certain: self.status.is_certain,
             assumed_nodes,
             half_read_inventory: self.half_read_inventory.as_deref(),
             gaps: Some(&self.gaps),
             unknown_placement: &self.unknown_placement,
             stand_ins: &planned.stand_ins,
-            recovery_varies: self.recovery_varies,
+            left_to_chance: &self.status.left_to_chance,
+            failure_statuses: &self.failure_statuses,
             missing_objects: &planned.missing_objects,
             status_findings: &self.status_findings,
             findings_by_stack: &self.findings_by_stack,
@@ -201,8 +178,11 @@ fn simulate<'p>(
         has_selected: args.selects_stacks(),
         what_if,
         assumptions: assumptions(&args.assume)?,
-        asks_for_room: PlanFormat::from(args.format) == PlanFormat::Markdown
-            || args.sections(global).iter().any(is_about_room),
+        asks_for_room: matches!(
+            PlanFormat::from(args.format),
+            PlanFormat::Markdown | PlanFormat::Html
+        ) || args.sections(global).iter().any(is_about_room),
+        judges_each_failure: offers_failures(args),
     };
     let mut shown = planned.swarm.plan(&accepted, question, &show);
     shown.plan.stack = title;
@@ -210,9 +190,9 @@ fn simulate<'p>(
     Ok(shown)
 }
 
-/// Returns the result of a simulation, for a verdict.
-pub(super) fn simulation_entry(stack: &str, status: DeployStatus) -> Entry {
-    Entry { stack: stack.to_owned(), rule: None, weight: ProblemAssessment::of_simulation(status) }
+/// Whether the report lets its reader choose a failure. A page of `--down` or `--drain` has only that one.
+fn offers_failures(args: &Arguments) -> bool {
+    PlanFormat::from(args.format) == PlanFormat::Html && !args.names_nodes()
 }
 
 /// Names a stage in the progress bar.

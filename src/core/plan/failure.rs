@@ -185,6 +185,12 @@ impl Plan<'_> {
         task.leaves_data() && task.left_behind.iter().any(|it| is_named_volume(it, spec))
     }
 
+    /// Whether the tasks of a service have ended before any failure, so that they are on no node.
+    #[doc(hidden)]
+    pub fn has_finished(&self, service: &Service) -> bool {
+        service.running() > 0 && has_finished(service, &self.services, self.facts)
+    }
+
     /// Returns the first task that takes a port in host mode to another node in [`Plan::what_if`].
     #[doc(hidden)]
     pub fn first_moved_port(&self) -> Option<&DisplacedTask> {
@@ -217,14 +223,19 @@ impl LossFacts {
     /// Returns the facts about each service.
     pub(super) fn of_all(services: &[Service], facts: &SpecFacts, cluster: &Cluster) -> Vec<Self> {
         let of = |service: &Service| Self {
-            has_finished: match service.one_shot(services) {
-                // The swarm can have a job that really runs.
-                Some(OneShot::Job) => facts.of(service.spec).job_run == Some(JobRun::OfDeploy),
-                other => other.is_some(),
-            },
+            has_finished: has_finished(service, services, facts),
             left_behind: node_local_storage(service.spec, &cluster.facts.shared_paths),
         };
         services.iter().map(of).collect()
+    }
+}
+
+/// Whether the tasks of a `service` have ended before a node fails, as those of a migration have.
+fn has_finished(service: &Service, services: &[Service], facts: &SpecFacts) -> bool {
+    match service.one_shot(services) {
+        // The swarm can have a job that really runs.
+        Some(OneShot::Job) => facts.of(service.spec).job_run == Some(JobRun::OfDeploy),
+        other => other.is_some(),
     }
 }
 

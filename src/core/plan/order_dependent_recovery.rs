@@ -5,12 +5,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::plan::{Outcome, Plan, budget};
-use crate::scheduler::{Next, NodeLossSimulator, Options, TieBreaker};
+use crate::plan::{Failure, Outcome, Plan, Share, budget};
+use crate::scheduler::{Demand, NetworkDrivers, Next, NodeLossSimulator, Options, TieBreaker};
 use crate::swarm::spec::{ServiceSpec, Specs};
 
 /// The maximum number of random orders to simulate.
 const MAX_ORDERS: usize = 32;
+
+/// Fewer random orders than this are not worth setting up the simulation for each failure.
+const LEAST_ORDERS: usize = 16;
 
 /// The number of nodes and tasks that all orders together may visit.
 const MAX_WORK: usize = 2_000_000;
@@ -23,13 +26,25 @@ impl Plan<'_> {
     /// first gets the room. The orders are only sampled, so the result can miss a service.
     #[doc(hidden)]
     pub fn left_to_chance(&self) -> Vec<usize> {
-        let Some(failure) = &self.what_if else { return Vec::new() };
+        self.what_if.as_ref().map_or_default(|it| self.left_to_chance_after(it, MAX_WORK))
+    }
+
+    /// Returns the same for each of [`Plan::failures`]. They share the work, so a large swarm gets fewer samples, or none.
+    #[doc(hidden)]
+    pub fn left_to_chance_by_failure(&self) -> Vec<Vec<usize>> {
+        let work = MAX_WORK / self.failures.len().max(1);
+        if work / budget::size(self.cluster, &self.services).max(1) < LEAST_ORDERS {
+            return vec![Vec::new(); self.failures.len()];
+        }
+        self.failures.iter().map(|it| self.left_to_chance_after(it, work)).collect()
+    }
+
+    fn left_to_chance_after(&self, failure: &Failure, max_work: usize) -> Vec<usize> {
         let competing: BTreeSet<usize> = (failure.moves.iter())
             .filter(|it| matches!(it.outcome, Outcome::To(_) | Outcome::Pending(..)))
             .map(|it| it.service)
             .collect();
-        // The order of the services only matters if at least two of them need a new node.
-        if competing.len() < 2 {
+        if !self.can_order_matter(failure, &competing) {
             return Vec::new();
         }
 
@@ -41,7 +56,7 @@ impl Plan<'_> {
         lost.dedup();
 
         let size = budget::size(&settled, &self.services);
-        let random_orders = (MAX_WORK / size.max(1)).min(MAX_ORDERS);
+        let random_orders = (max_work / size.max(1)).min(MAX_ORDERS);
         // Each has its number of rounds. A fixed order needs one, while the random one differs in every round.
         let orders = [
             (TieBreaker::ByName, 1),
@@ -59,6 +74,44 @@ impl Plan<'_> {
         }
 
         ranges.into_iter().filter(|(_, (min, max))| min < max).map(|(service, _)| service).collect()
+    }
+
+    /// Whether at least two of the `displaced` services need room on a new node, and there might not be enough for all.
+    ///
+    /// This spares most failures the simulation. It divides the free room of each node into slots that hold any of the
+    /// tasks. If the nodes of a service have a slot for every task, the others cannot crowd it out.
+    fn can_order_matter(&self, failure: &Failure, displaced: &BTreeSet<usize>) -> bool {
+        let networks = NetworkDrivers::new();
+        let demands =
+            displaced.iter().map(|it| (*it, Demand::of(self.services[*it].spec, &networks)));
+        let rivals: Vec<_> = demands.filter(|(_, it)| it.can_compete()).collect();
+        if rivals.len() < 2 {
+            return false;
+        }
+
+        let tasks: usize = rivals.iter().map(|(it, _)| failure.moves_of(*it).len()).sum();
+        let cpus = rivals.iter().map(|(_, it)| it.nano_cpus).max().unwrap_or_default();
+        let memory = rivals.iter().map(|(_, it)| it.memory_bytes).max().unwrap_or_default();
+        let slots_by_resource =
+            |share: Share, size: i64| match share.free().and_then(|it| it.checked_div(size)) {
+                Some(slots) => usize::try_from(slots).unwrap_or_default().min(tasks),
+                None => tasks,
+            };
+        let slots_of_node = |node: &u32| {
+            let load = &self.loads[*node as usize];
+            slots_by_resource(load.cpus, cpus).min(slots_by_resource(load.memory, memory))
+        };
+
+        let always_fits = |(service, demand): &(usize, Demand)| {
+            let needs_only_room = demand.generic.is_empty()
+                && demand.host_ports.is_empty()
+                && demand.volumes.is_empty()
+                && demand.max_replicas == 0;
+            let candidates = self.services[*service].why.iter().flat_map(|it| &it.candidates);
+            let remaining = candidates.filter(|it| !failure.nodes.contains(it));
+            needs_only_room && remaining.map(slots_of_node).sum::<usize>() >= tasks
+        };
+        !rivals.iter().all(always_fits)
     }
 }
 

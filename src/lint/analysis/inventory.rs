@@ -16,8 +16,9 @@ use crate::analysis::DeployContext;
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Stated};
+use crate::rules::framework::finding::{Finding, InventoryNote, Stated};
 use crate::rules::framework::invisible::InvisibleCharacter;
+use crate::rules::framework::rule::RuleTag;
 
 /// Where the nodes of a deploy come from.
 #[derive(Clone, Copy, Debug)]
@@ -138,10 +139,7 @@ pub fn is_misspelled(kind: &Kind) -> bool {
     rules::near(key, known.iter().copied()).is_some()
 }
 
-/// Adds a note about the inventory file to the findings that say what the swarm lacks.
-///
-/// Their helps change the swarm, as `docker secret create` does. The hook only reads the file, so without this note it
-/// would keep failing for no visible reason.
+/// Adds the note about the inventory file to the findings that rest on it.
 #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
 pub(super) fn name_file<'a>(
     findings: impl Iterator<Item = &'a mut Finding<Stated>>,
@@ -157,10 +155,8 @@ pub(super) fn name_file<'a>(
         let here = std::env::current_dir().unwrap_or_default();
         let file = path.strip_prefix(here).unwrap_or(path).display().to_string();
         let command = SuggestedCommand::update_inventory(swarm, &file);
-        let action =
-            command.map_or_else(|| "update that file".to_owned(), |it| format!("run `{it}`"));
-        finding.essential_note(format!(
-            "This is according to {file}. After you change the swarm, {action}."
-        ));
+        let names_missing_item = rules::id::MISSING_EXTERNAL_OBJECTS.contains(&finding.rule)
+            || rules::definition(finding.rule).has(RuleTag::NamesMissingItem);
+        finding.set_inventory_note(Some(InventoryNote::new(file, command, names_missing_item)));
     }
 }

@@ -3,7 +3,6 @@
 use swarm_plan_core::source::Span;
 use swarm_plan_lint::analysis::verdict::FailureReason;
 use swarm_plan_lint::rules::RuleTopic;
-use swarm_plan_lint::rules::framework::assumption::Assumption;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::{Finding, Note, NoteRole};
 use swarm_plan_lint::rules::framework::rule::FailureScope;
@@ -16,12 +15,17 @@ use crate::review::outline::Outlines;
 
 const DOUBTED_REJECTION: &str = "Docker would reject the stack as it is written.";
 
+/// Says when and where a changed config is rejected, in place of three notes.
+const REJECTED_IN_CI: &str =
+    "If the previous version is deployed, Docker will reject this one, and so will CI.";
+
 impl ListedFinding<'_> {
     /// Converts the finding to a printable block, and decides by the role of each note whether and where it appears.
     ///
     /// Without `-v`, a report prints each of the block's `notes` only under the first finding of the rule that has it.
     /// It repeats `pinned_notes`, except for the assumption that the previous version is deployed, which
-    /// `state_base_assumption_once` keeps only in the first block that has it.
+    /// `state_base_assumption_once` keeps only in the first block that has it. `name_inventories_once` does the same
+    /// for the note about the inventory.
     ///
     /// Docker's own error is quoted only with `-v`. A note that suggests an ignore comment becomes a hint with its
     /// location, and only if the finding fails this command or CI, or with `-v`.
@@ -33,7 +37,8 @@ impl ListedFinding<'_> {
         // Docker would reject the file, but the finding is no error, because the deploy might pass Docker something
         // else. The usual notes say what Docker will do, so a more careful one replaces them.
         let is_doubted_rejection = self.is_doubted_rejection();
-        if is_doubted_rejection {
+        let has_one_note = is_doubted_rejection && is_changed_config_that_fails_ci(finding);
+        if is_doubted_rejection && !has_one_note {
             block.notes.push(DOUBTED_REJECTION.to_owned());
         }
 
@@ -50,19 +55,22 @@ impl ListedFinding<'_> {
                 NoteRole::Background if is_doubted_rejection => {}
                 NoteRole::Background => block.notes.push(text.into_owned()),
                 NoteRole::DockerError if !report.options.shows_all => {}
-                NoteRole::Essential | NoteRole::Caveat | NoteRole::DockerError => {
+                NoteRole::Inventory => block.inventory = finding.inventory_note().cloned(),
+                NoteRole::RejectedIfDeployed if has_one_note => {
+                    block.pinned_notes.push(REJECTED_IN_CI.to_owned());
+                }
+                NoteRole::Essential
+                | NoteRole::RejectedIfDeployed
+                | NoteRole::Caveat
+                | NoteRole::DockerError => {
                     block.pinned_notes.push(text.into_owned());
                 }
             }
         }
         // If `diff` counts this finding as an error, warn that CI will fail.
-        block.pinned_notes.extend(note_about_diff(finding).map(str::to_owned));
-        if is_doubted_rejection
-            && finding.stage.is_error_in_diff
-            && RuleTopic::of(finding.rule) == RuleTopic::ChangedContent
-        {
-            join_notes_on_rejection(&mut block, finding);
-        }
+        block
+            .pinned_notes
+            .extend(note_about_diff(finding).filter(|_| !has_one_note).map(str::to_owned));
         block
     }
 
@@ -113,16 +121,11 @@ impl ListedFinding<'_> {
     }
 }
 
-/// Replaces the three notes that say when and where a changed config is rejected with one.
-fn join_notes_on_rejection(block: &mut FindingBlock, finding: &Finding) {
-    let condition = Assumption::BaseRuns.note(FailureScope::Deploy);
-    let Some(at) = block.pinned_notes.iter().position(|it| Some(it) == condition.as_ref()) else {
-        return;
-    };
-    "If the previous version is deployed, Docker will reject this one, and so will CI."
-        .clone_into(&mut block.pinned_notes[at]);
-    block.notes.retain(|it| it != DOUBTED_REJECTION);
-    block.pinned_notes.retain(|it| Some(it.as_str()) != note_about_diff(finding));
+/// Whether a finding is about a changed config that Docker rejects if the previous version is deployed, as CI assumes.
+fn is_changed_config_that_fails_ci(finding: &Finding) -> bool {
+    finding.stage.is_error_in_diff
+        && RuleTopic::of(finding.rule) == RuleTopic::ChangedContent
+        && finding.notes().any(|it| it.role == NoteRole::RejectedIfDeployed)
 }
 
 /// Warns that a commit which passes the hook will not pass the later checks.

@@ -11,7 +11,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::assumption::Assumption;
 use swarm_plan_lint::rules::framework::diagnostic::{ALSO_HERE, Severity};
-use swarm_plan_lint::rules::framework::finding::PasswordKind;
+use swarm_plan_lint::rules::framework::finding::{InventoryNote, PasswordKind};
 use swarm_plan_lint::rules::framework::rule::FailureScope;
 use swarm_plan_lint::rules::inventory::invalid_inventory;
 use termcolor::WriteColor;
@@ -19,7 +19,7 @@ use termcolor::WriteColor;
 use crate::output::check::passwords::{ListedPassword, shared_block};
 use crate::output::check::{CheckReport, CheckScope, ListedFinding};
 use crate::output::finding::{
-    FindingBlock, OtherLabels, Remedy, Snippet, drop_repeated_notes, group,
+    FindingBlock, OtherLabels, Remedy, Snippet, drop_repeated_notes, group, name_inventories_once,
 };
 use crate::output::summary::finding_counts;
 use crate::review::text::join_abbreviated;
@@ -96,6 +96,7 @@ impl<'a> Listing<'a> {
             drop_notes_of_earlier_blocks(&mut blocks);
         }
         state_base_assumption_once(blocks.iter_mut().map(|(block, _)| block));
+        name_inventories_once(blocks.iter_mut().map(|(block, _)| block), options.shows_all);
 
         let omitted = omitted.into_iter().flat_map(|(first, rest)| once(first).chain(rest));
         Self { blocks, omitted: omitted.collect(), reported_variables }
@@ -278,6 +279,10 @@ fn block_of_group<'a>(
     };
 
     let mut block = with_keys(first.block(report), first, first.unmasked().span);
+    let inventories =
+        once(&first).chain(rest).filter(|it| it.unmasked().inventory_note().is_some());
+    let inventories = inventories.filter_map(|it| it.masked().inventory_note());
+    block.inventory = InventoryNote::joined(inventories);
     let mentions = others.into_iter().map(|(it, span)| {
         if RuleTopic::of(it.rule) == RuleTopic::OrphanedService {
             it.block(report)

@@ -5,7 +5,7 @@ function timelineSection(view, restarting, failing) {
   // If a service has an unknown value, the plan has its update only as the next one.
   const update = view.plan.update.filter((it) => restarting.includes(it.service) && !failing.includes(it.service)).map((it) => ({ ...it, deploy: true }));
   const { element } = buildUpdates({ ...view, plan: { ...view.plan, update } });
-  if (!element) return null;
+  if (!update.length || !element) return null;
   element.open = true;
   element.querySelector("h2").textContent = "Timeline";
   const names = restarting.filter((it) => failing.includes(it));
@@ -15,18 +15,21 @@ function timelineSection(view, restarting, failing) {
 
 /** The other sections of the plan, folded into one. */
 function outcomeSection(view, stops) {
-  const nodes = view.plan.nodes.length ? buildNodes(view, choose) : null;
+  // The other stacks of the swarm have sections of their own, so their tasks are only counted.
+  const isOwn = (name) => view.service(name).key !== null;
+  const alone = { ...view, services: view.services.filter((it) => isOwn(it.name)), own: (items) => items.filter((it) => isOwn(it.service)) };
+  const nodes = view.plan.nodes.length ? buildNodes(alone, choose) : null;
   const [services, pending] = [servicesSection(view, null), pendingSection(view)];
-  const last = [placementSection(view), addressesSection(view), capacitySection(view), quorumSection(view)];
+  const last = [placementSection(alone), addressesSection(view), capacitySection(view), quorumSection(view)];
   let scenario = null;
   function choose(lost) {
     scenario = lost;
-    showScenario(view, lost, { services, nodes, unaffected: [pending, ...last] });
+    keepInPlace(() => showScenario(view, lost, { services, nodes, others: [pending, ...last] }));
   }
   nodes?.show(null);
   document.addEventListener("keydown", (event) => { if (event.key === "Escape" && scenario) choose(null); });
   return section({ id: "outcome", title: stops ? "If the deploy did not stop" : "After the deploy", hint: "where the tasks will run, and what happens if a node fails" },
-    stops ? problemsSection(view) : null, services, nodes?.element, pending, failuresSection(view, (it) => { choose(it); reveal(nodes.element); }), last);
+    stops ? problemsSection(view) : null, services, nodes?.element, pending, failuresSection(view, (it) => { choose(it); nodes.revealResult(); }), last);
 }
 
 (() => {

@@ -1,5 +1,6 @@
 //! Prints the report of `diff` as a self-contained HTML page, with the timeline and the nodes of each stack that has a plan.
 
+use std::collections::BTreeSet;
 use std::fmt::{self, Write};
 use std::io;
 
@@ -7,13 +8,16 @@ use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use termcolor::WriteColor;
 
-use crate::output::diff::report::{ComparedStack, DiffReport, EditLine, Mark, Section, ShownRow};
+use crate::output::diff::report::{
+    ComparedStack, DiffReport, EditLine, Mark, Section, ShownRow, StackState,
+};
 use crate::output::finding::{ALSO, FindingBlock};
 use crate::output::plan::{STYLE, SwarmPage};
 use crate::output::status_symbols::StatusSymbol;
 use crate::output::style::split_at_code;
 use crate::output::{escape_control_chars, gaps};
 use crate::review::comparison::ReviewedComparison;
+use crate::review::order::CaptionedLines;
 use crate::review::text::join_abbreviated;
 
 /// The CSS that the diff adds to that of the plan.
@@ -46,7 +50,7 @@ impl PlanData {
         let mut data = SwarmPage::data_of_diff(
             plan,
             review.swarm(),
-            &review.connections().entrances,
+            review.connections(),
             &broken,
             review.single_points().as_ref(),
         )?;
@@ -110,19 +114,14 @@ impl DiffReport<'_> {
         let (errors, others): (Vec<_>, Vec<_>) =
             self.findings.iter().partition(|it| it.severity == Severity::Error);
         errors.into_iter().try_for_each(|it| finding(it, page))?;
-        self.sections.iter().try_for_each(|it| section(it, page))?;
+        self.write_stacks(page)?;
         others.into_iter().try_for_each(|it| finding(it, page))?;
         self.closing
             .iter()
             .try_for_each(|it| writeln!(page, "<p class=\"remark\">{}</p>", prose(it)))?;
 
-        for listing in self.stacks.iter().flat_map(|it| &it.details.listings) {
-            writeln!(page, "<div class=\"card listing\"><p>{}</p>", prose(&listing.text))?;
-            if !listing.lines.is_empty() {
-                let lines: Vec<_> = listing.lines.iter().map(|it| shown(it)).collect();
-                writeln!(page, "<pre class=\"mono scroll\">{}</pre>", lines.join("\n"))?;
-            }
-            writeln!(page, "</div>")?;
+        for it in self.stacks.iter().flat_map(|it| &it.details.listings) {
+            listing(it, None, page)?;
         }
         if has_plan {
             writeln!(page, "<div id=\"plans\"></div>")?;
@@ -132,6 +131,39 @@ impl DiffReport<'_> {
             writeln!(page, "<footer>swarm-plan {version} · {}</footer>", shown(origin))?;
         }
         writeln!(page, "</main>")
+    }
+
+    /// Writes each section, followed by the listings of its stacks. A stack without rows gets a heading for its listings.
+    fn write_stacks(&self, page: &mut String) -> fmt::Result {
+        let mut unwritten: Vec<_> = self.stacks.iter().collect();
+        // Stacks behind one proxy get the same advice about it.
+        let mut sentences = BTreeSet::new();
+        let mut new_listings = |stack: &ComparedStack| {
+            let mut listings = stack.details.below_rows.clone();
+            listings.retain(|it| !it.lines.is_empty() || sentences.insert(it.text.clone()));
+            listings
+        };
+
+        for it in &self.sections {
+            let stacks: Vec<_> =
+                unwritten.extract_if(.., |stack| it.labels.contains(&stack.label)).collect();
+            let fails = stacks
+                .iter()
+                .any(|stack| matches!(stack.state, StackState::Refused | StackState::Fails));
+            section(it, fails, page)?;
+            for stack in &stacks {
+                let owner = (stacks.len() > 1).then_some(stack.label.as_str());
+                new_listings(stack).iter().try_for_each(|own| listing(own, owner, page))?;
+            }
+        }
+        for stack in unwritten {
+            let listings = new_listings(stack);
+            if !listings.is_empty() {
+                writeln!(page, "<h2>{}</h2>", shown(&stack.label))?;
+            }
+            listings.iter().try_for_each(|it| listing(it, None, page))?;
+        }
+        Ok(())
     }
 
     /// Writes the header of the page: the verdict, and what the files were compared with.
@@ -200,18 +232,32 @@ fn finding(block: &FindingBlock, page: &mut String) -> fmt::Result {
     writeln!(page, "</div>")
 }
 
-fn section(section: &Section, page: &mut String) -> fmt::Result {
+/// Writes a listing as a card. It names the stack that is its `owner`, if the heading above it has several.
+fn listing(listing: &CaptionedLines, owner: Option<&str>, page: &mut String) -> fmt::Result {
+    let owner = owner.filter(|_| !listing.lines.is_empty());
+    let owner = owner.map_or_default(|it| format!("<b>{}</b> · ", shown(it)));
+    writeln!(page, "<div class=\"card listing\"><p>{owner}{}</p>", prose(&listing.text))?;
+    if !listing.lines.is_empty() {
+        let lines: Vec<_> = listing.lines.iter().map(|it| shown(it)).collect();
+        writeln!(page, "<pre class=\"mono scroll\">{}</pre>", lines.join("\n"))?;
+    }
+    writeln!(page, "</div>")
+}
+
+/// Writes the rows of some stacks. If the deploy of one `fails`, no row is green.
+fn section(section: &Section, fails: bool, page: &mut String) -> fmt::Result {
     writeln!(page, "<h2>{}</h2>", shown(&section.heading))?;
-    section.rows.iter().try_for_each(|it| row(it, page))?;
+    section.rows.iter().try_for_each(|it| row(it, fails, page))?;
     section
         .omitted
         .iter()
         .try_for_each(|it| writeln!(page, "<p class=\"soft remark\">{}</p>", shown(it)))
 }
 
-fn row(row: &ShownRow, page: &mut String) -> fmt::Result {
+fn row(row: &ShownRow, deploy_fails: bool, page: &mut String) -> fmt::Result {
     let class = match row.symbol {
         _ if row.fails => "bad",
+        StatusSymbol::Create | StatusSymbol::Update if deploy_fails => "soft",
         StatusSymbol::Create | StatusSymbol::Update => "good",
         _ => "doubtful",
     };

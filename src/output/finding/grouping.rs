@@ -6,7 +6,7 @@ use indexmap::{IndexMap, IndexSet};
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
-use swarm_plan_lint::rules::framework::finding::Help;
+use swarm_plan_lint::rules::framework::finding::{Help, InventoryNote};
 use swarm_plan_lint::rules::framework::rule::Grouping;
 
 use crate::output::finding::{FindingBlock, OtherPlace, orphans};
@@ -105,6 +105,9 @@ pub(crate) fn group_by_remedy(
         let stacks = first.stacks.iter().chain(rest.iter().flat_map(|it| &it.stacks));
         first.stacks = stacks.cloned().collect::<IndexSet<_>>().into_iter().collect();
 
+        let inventories = first.inventory.iter().chain(rest.iter().flat_map(|it| &it.inventory));
+        first.inventory = InventoryNote::joined(inventories);
+
         // Stacks that share a file have copies of its findings.
         let identity =
             |it: &FindingBlock| (it.locations.clone(), it.services.clone(), it.message.clone());
@@ -120,7 +123,28 @@ pub(crate) fn group_by_remedy(
         first.name_others(rest.into_iter(), shows_all, OtherLabels::Messages);
         first
     });
-    groups.collect()
+    let mut blocks: Vec<_> = groups.collect();
+    name_inventories_once(&mut blocks, shows_all);
+    blocks
+}
+
+/// Gives one note about all inventories to the first block that needs it, and removes the others. Unless the report
+/// `shows_all`, only a block that names something which its inventory lacks needs it.
+pub(in crate::output) fn name_inventories_once<'a>(
+    blocks: impl IntoIterator<Item = &'a mut FindingBlock>,
+    shows_all: bool,
+) {
+    let mut first = None;
+    let mut notes = Vec::new();
+    for block in blocks {
+        if let Some(note) = block.inventory.take().filter(|it| shows_all || it.names_missing_item) {
+            notes.push(note);
+            first.get_or_insert(block);
+        }
+    }
+    if let Some(block) = first {
+        block.inventory = InventoryNote::joined(&notes);
+    }
 }
 
 /// Removes the notes that an earlier block already has.

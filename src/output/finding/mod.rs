@@ -12,17 +12,19 @@ mod reported;
 mod snippet;
 mod terminal;
 
-pub(super) use grouping::{OtherLabels, Remedy, group};
+pub(super) use grouping::{OtherLabels, Remedy, group, name_inventories_once};
 pub(crate) use grouping::{drop_repeated_notes, group_by_remedy};
 pub(super) use reported::with_service;
 pub(super) use snippet::Snippet;
 
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::{format_count, plural};
-use swarm_plan_lint::behavior::stack_labels::join_labels;
+use swarm_plan_lint::behavior::stack_labels::StackList;
 use swarm_plan_lint::rules::framework::acceptance;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
-use swarm_plan_lint::rules::framework::finding::{Help, HelpAlternative, step_as_note};
+use swarm_plan_lint::rules::framework::finding::{
+    Help, HelpAlternative, InventoryNote, step_as_note,
+};
 
 use crate::review::finding_names::OwnNames;
 use crate::review::location::FindingLocation;
@@ -35,7 +37,7 @@ const MAX_LOCATIONS_PER_FILE: usize = 3;
 /// The label of the remark that names other findings.
 pub(in crate::output) const ALSO: &str = "also";
 
-/// The maximum number of services or stacks that follow the locations.
+/// The maximum number of services that follow the locations.
 const MAX_NAMES: usize = 10;
 
 /// One finding, or several with the same remedy, ready to be printed. Its texts are masked, but not escaped.
@@ -69,6 +71,8 @@ pub(crate) struct FindingBlock {
     pub pinned_notes: Vec<String>,
     /// Those of the notes that quote Docker.
     pub docker_notes: Vec<String>,
+    /// The inventories that it rests on. A report names all of them in one block.
+    pub inventory: Option<InventoryNote>,
     /// The help of the rule, followed by the alternatives that a report adds.
     pub help: Vec<Help>,
     pub ignore_comments: Vec<IgnoreHint>,
@@ -139,12 +143,19 @@ impl FindingBlock {
             notes: Vec::new(),
             pinned_notes: Vec::new(),
             docker_notes: Vec::new(),
+            inventory: None,
             help: Vec::new(),
             ignore_comments: Vec::new(),
             others: Vec::new(),
             omitted_others: 0,
             option_for_all: "-v",
         }
+    }
+
+    /// Returns the block without the notes that quote Docker, unless they are `wanted`.
+    pub(in crate::output) fn quoting_docker(mut self, wanted: bool) -> Self {
+        self.notes.retain(|it| wanted || !self.docker_notes.contains(it));
+        self
     }
 
     /// Lists the locations, if there are any.
@@ -164,7 +175,7 @@ impl FindingBlock {
         }
         if self.shows_stacks && !self.stacks.is_empty() {
             let noun = plural(self.stacks.len(), "stack");
-            context = format!("{context} ({noun} {})", join_labels(&self.stacks, MAX_NAMES));
+            context = format!("{context} ({noun} {})", StackList::of(&self.stacks).in_full());
         }
         if self.is_existing {
             context += " (not new)";
@@ -174,8 +185,9 @@ impl FindingBlock {
 
     /// Returns the notes, the help, the ignore comments, and then the other findings.
     pub(crate) fn remarks(&self) -> Vec<RemarkLine> {
-        let notes = self.notes.iter().chain(&self.pinned_notes);
-        let mut remarks: Vec<_> = notes.cloned().map(RemarkLine::note).collect();
+        let notes = self.notes.iter().chain(&self.pinned_notes).cloned();
+        let inventory = self.inventory.iter().map(ToString::to_string);
+        let mut remarks: Vec<_> = notes.chain(inventory).map(RemarkLine::note).collect();
 
         let ignore_help: Vec<_> = self.ignore_help().collect();
         for alternative in Help::alternatives(self.help.iter().chain(&ignore_help)) {

@@ -34,6 +34,7 @@ impl ReportedFinding {
                 .collect(),
             // The error is in `notes` too. Listing it here lets a report drop it without `-v`.
             docker_notes: Vec::from_iter(error),
+            inventory: self.inventory_note().cloned(),
             help: vec![self.typed_help().clone()],
             ignore_comments: Vec::from_iter(ignore_comment),
             ..FindingBlock::new(self.severity, &self.message)

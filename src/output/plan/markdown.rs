@@ -77,7 +77,7 @@ fn what_if(planned: &SwarmPlan, failure: &Failure, out: &mut dyn Write) -> io::R
     if plan.first_moved_port().is_some() {
         writeln!(out, "\n{}", rich(wording::KEEP_ADDRESS))?;
     }
-    if let Some(text) = wording::chance(plan) {
+    if let Some(text) = wording::chance(planned) {
         writeln!(out, "\n{}", escape_markdown(&text))?;
     }
     Ok(())

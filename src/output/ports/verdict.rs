@@ -7,28 +7,28 @@ use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::inventory::swarm_port_open_to_all::first_open_port;
 
 use crate::output::ports::{PortsNodes, SwarmPorts};
-use crate::output::swarm_report::{SwarmResult, Swarms};
+use crate::output::swarm_report::{SwarmResult, Swarms, VerdictSubject};
 use crate::review::text::join_abbreviated;
 
 /// Returns the result of the swarms with the most serious outcome.
 pub(super) fn result(swarms: &Swarms<SwarmPorts>) -> Option<SwarmResult> {
     let outcome = swarms.contents().map(SwarmPorts::outcome).min_by_key(|it| rank(*it))?;
-    let (mut names, mut worst): (Vec<_>, Vec<_>) =
-        swarms.named().filter(|(_, ports)| ports.outcome() == outcome).unzip();
+    let (mut labels, mut worst): (Vec<_>, Vec<_>) =
+        swarms.labelled().filter(|(_, ports)| ports.outcome() == outcome).unzip();
     // Each swarm has reasons of its own for these outcomes, and the line only gives those of the first.
     if matches!(outcome, PortsOutcome::Unreliable | PortsOutcome::AtRisk) {
-        names.truncate(1);
+        labels.truncate(1);
         worst.truncate(1);
     }
 
     let is_about_some =
         worst.len() < swarms.contents().count() && outcome != PortsOutcome::Unconfirmed;
     let subject = if swarms.needs_names() && (is_problem(outcome) || is_about_some) {
-        Some(join_abbreviated(&names))
+        Some(VerdictSubject::Stacks(labels.concat()))
     } else if swarms.are_several() {
         None
     } else {
-        worst[0].title().map(str::to_owned)
+        worst[0].title().map(|it| VerdictSubject::of_title(it, labels[0].len()))
     };
 
     let troubled = swarms.contents().filter(|it| is_problem(it.outcome())).count();

@@ -1,9 +1,11 @@
 //! The verdict of `check --new`: what a change adds, what already existed, and what it fixes.
 
+use std::cmp::Reverse;
+
 use indexmap::IndexSet;
-use swarm_plan_core::plural::{NAMED, format_count};
+use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
-use swarm_plan_lint::behavior::stack_labels::join_labels;
+use swarm_plan_lint::behavior::stack_labels::StackList;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::is_doubt;
 
@@ -13,7 +15,6 @@ use crate::output::paragraph::Paragraph;
 use crate::output::summary::{existing_findings, finding_counts, printed, threshold};
 use crate::output::{CheckReport, ReportedStack, gaps};
 use crate::review::needs::{self, required_variables};
-use crate::review::text::join_abbreviated;
 
 /// The findings that a report about a change does not list.
 #[derive(Clone, Debug, Default)]
@@ -95,7 +96,7 @@ impl ChangeOmissions {
     fn failure(&self) -> Option<String> {
         let worst = self.failures.iter().min_by_key(|it| (!it.is_refusal, it.finding.is_none()))?;
         let alike = self.failures.iter().filter(|it| it.is_refusal == worst.is_refusal);
-        let stacks = join_abbreviated(&alike.map(|it| &it.stack).collect::<Vec<_>>());
+        let stacks = StackList::of(alike.map(|it| &it.stack)).for_verdict();
         Some(match &worst.finding {
             Some(finding) if worst.is_refusal => {
                 format!("Docker still rejects {stacks} because of the error at {finding}")
@@ -124,23 +125,24 @@ fn stack_names(report: &CheckReport) -> Option<String> {
     };
     let names: IndexSet<_> =
         report.stacks.iter().filter(is_stack).map(ReportedStack::label).collect();
-    (!names.is_empty()).then(|| join_labels(&Vec::from_iter(names), NAMED))
+    (!names.is_empty()).then(|| StackList::of(&names).for_verdict())
 }
 
 /// Returns the verdict of a change that adds findings.
 fn added_findings(report: &CheckReport) -> Option<String> {
-    let added = printed(report).filter(|it| !is_doubt(it.rule, it.severity));
+    let mut added: Vec<_> = printed(report).filter(|it| !is_doubt(it.rule, it.severity)).collect();
+    // The stacks that fail the command are named first.
+    added.sort_by_key(|it| Reverse(it.severity));
     let mut stacks = IndexSet::new();
-    for finding in added.clone() {
+    for finding in &added {
         match &finding.unmasked().stage.listing.labels_where_added[..] {
             [] => _ = stacks.insert(finding.stack.label()),
             labels => stacks.extend(labels.iter().cloned()),
         }
     }
-    let counts = finding_counts(added.map(|it| it.severity));
-    (!stacks.is_empty()).then(|| {
-        format!("this change adds {counts} to {}", join_labels(&Vec::from_iter(stacks), NAMED))
-    })
+    let counts = finding_counts(added.iter().map(|it| it.severity));
+    (!stacks.is_empty())
+        .then(|| format!("this change adds {counts} to {}", StackList::of(&stacks).for_verdict()))
 }
 
 /// Returns the external objects among the new `gaps`, and the variables that have no default.

@@ -19,7 +19,7 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::analysis::gaps::{GapKind, GapWeight, Gaps};
 use swarm_plan_lint::analysis::verdict::{Effect, FailureReason, Objection, ProblemAssessment};
-use swarm_plan_lint::behavior::stack_labels::join_labels;
+use swarm_plan_lint::behavior::stack_labels::StackList;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::is_doubt;
 
@@ -30,9 +30,6 @@ use crate::output::paragraph::Paragraph;
 use crate::output::{CheckReport, CheckScope, ReportedStack, StatusSymbol, gaps};
 use crate::review::mask::masked;
 use crate::review::text::join_abbreviated;
-
-/// The most rejected stacks that the verdict names. Beyond that, the reader has to go through the findings anyway.
-const MAX_REJECTED: usize = 30;
 
 /// The verdict of `check`, and the sentences above it. The texts are not escaped.
 pub(super) struct CheckSummary {
@@ -150,7 +147,7 @@ fn stacks_with(report: &CheckReport, is_wanted: impl Fn(&ListedFinding) -> bool)
     match (labels.len(), report.stacks.len()) {
         (0, _) => None,
         (_, 1) => Some("the stack".to_owned()),
-        _ => Some(join_labels(&Vec::from_iter(labels), MAX_REJECTED)),
+        _ => Some(StackList::of(labels).for_verdict()),
     }
 }
 

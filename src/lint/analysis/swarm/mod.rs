@@ -16,7 +16,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError, Weak};
 use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::plan::failure_effect::FailureModel;
-use swarm_plan_core::plan::{self, Assumptions, Plan, Progress, WhatIf};
+use swarm_plan_core::plan::{self, Assumptions, Lost, Plan, Progress, WhatIf};
 use swarm_plan_core::scheduler::Scheduled;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::{Problem, Stack, Step};
@@ -312,7 +312,8 @@ impl SwarmModel {
         question: PlanQuestion<'a>,
         watch: &dyn Fn(Progress),
     ) -> ShownPlan<'a> {
-        let PlanQuestion { has_selected, what_if, assumptions, asks_for_room } = question;
+        let PlanQuestion { has_selected, what_if, assumptions, asks_for_room, judges_each_failure } =
+            question;
         let names = shown.iter().flat_map(|at| self.entries[*at].member.names()).collect();
         let rows = |simulation: &'a Simulation| {
             let mut plan = simulation.plan_with(what_if, assumptions, watch);
@@ -323,14 +324,31 @@ impl SwarmModel {
                 failures.select(&mut plan, &names);
             }
             plan.keep(&names);
-            ShownPlan { plan, after_loss, failures, is_certain: true }
+            ShownPlan {
+                plan,
+                after_loss,
+                failures,
+                is_certain: true,
+                doubtful_losses: BTreeSet::new(),
+            }
         };
 
         let whole = rows(self.whole());
         let has_doubtful_stack = self.entries.iter().any(|it| it.may_be_undeployed);
-        let is_certain =
-            !has_doubtful_stack || whole.plan.succeeds() || !rows(self.certain()).plan.succeeds();
-        ShownPlan { is_certain, ..whole }
+        let has_bad_failure =
+            judges_each_failure && whole.plan.failures.iter().any(|it| !it.is_survived());
+        if !has_doubtful_stack || (whole.plan.succeeds() && !has_bad_failure) {
+            return whole;
+        }
+
+        let certain = rows(self.certain()).plan;
+        let works = certain.succeeds();
+        let survived = certain.failures.into_iter().filter(|it| works && it.is_survived());
+        ShownPlan {
+            is_certain: whole.plan.succeeds() || !works,
+            doubtful_losses: survived.map(|it| it.lost).collect(),
+            ..whole
+        }
     }
 }
 
@@ -343,6 +361,8 @@ pub struct PlanQuestion<'a> {
     pub assumptions: Assumptions,
     /// Whether the report has capacities or updates, which need a second simulation after the loss of nodes.
     pub asks_for_room: bool,
+    /// Whether the report has a verdict on each simulated failure, as a page does.
+    pub judges_each_failure: bool,
 }
 
 /// The part of a swarm's plan that a report shows.
@@ -353,6 +373,8 @@ pub struct ShownPlan<'a> {
     pub failures: FailureModel,
     /// Whether its problems remain without the stacks that might not be deployed.
     pub is_certain: bool,
+    /// The failures that cause no problem without those stacks. Empty unless there are any, and something fails.
+    pub doubtful_losses: BTreeSet<Lost>,
 }
 
 /// A handle through which one stack reads the simulations of its swarm.

@@ -4,7 +4,7 @@ use swarm_plan_core::stack::env_placeholders::UnknownFillStep;
 use swarm_plan_core::stack::nodes::HoldsOnNodes;
 
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Decided, Finding, FindingOrigin, Stated};
+use crate::rules::framework::finding::{Decided, Finding, FindingOrigin, NoteRole, Stated};
 use crate::rules::framework::rule::{ChangeRole, FailureScope, Group, Rule, RuleTag};
 
 /// Something that a finding rests on, and that the files do not prove.
@@ -118,7 +118,14 @@ impl Assumption {
             finding.fix = None;
         }
         if let Some(note) = self.note(finding.stage.stops) {
-            finding.essential_note(note);
+            let is_condition_of_rejection =
+                matches!(self, Self::BaseRuns) && finding.stage.stops == FailureScope::Deploy;
+            let role = if is_condition_of_rejection {
+                NoteRole::RejectedIfDeployed
+            } else {
+                NoteRole::Essential
+            };
+            finding.add_note(role, note);
         }
         finding.assumptions.push(self);
     }

@@ -8,7 +8,7 @@ use swarm_plan_core::source::Span;
 
 use crate::behavior::message_format::backticked_short_list;
 use crate::rules::framework::diagnostic::{ALSO_HERE, Fix, Label};
-use crate::rules::framework::finding::{Finding, Note, NoteRole};
+use crate::rules::framework::finding::{Finding, InventoryNote, Note, NoteRole};
 
 /// The most other locations that a joined finding shows.
 const MAX_LABELS: usize = 5;
@@ -89,7 +89,10 @@ fn absorb(first: &mut Finding, others: Vec<Finding>) {
         if !is_shown && first.related.len() < MAX_LABELS {
             first.related.push(Label::new(other.span, ALSO_HERE));
         }
-        for Note { text, role } in other.notes() {
+        let inventories = first.inventory_note().into_iter().chain(other.inventory_note());
+        let inventories = InventoryNote::joined(inventories);
+        first.set_inventory_note(inventories);
+        for Note { text, role } in other.notes().filter(|it| it.role != NoteRole::Inventory) {
             if !first.notes().any(|it| it.text == text) {
                 // Even compact reports show an essential note. They only explain the first location, so a note about
                 // another one is demoted.

@@ -47,7 +47,9 @@ use crate::behavior::message_format::backticked;
 use crate::behavior::mounts::find_volume_declaration;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+use crate::rules::framework::rule::{
+    Check, Group, Rule, RuleContext, RuleImpact, RuleTag, StackOnCluster,
+};
 
 pub(crate) const RULE: Rule = Rule {
     id: "cluster-volume-not-created",
@@ -56,6 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(own), Check::Placement(external)]),
+    tags: &[RuleTag::NamesMissingItem],
     ..Rule::DEFAULT
 };
 

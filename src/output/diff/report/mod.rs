@@ -7,6 +7,7 @@
 mod alike;
 mod closed_ports;
 mod closing;
+mod commit_tags;
 mod config_lines;
 mod counts;
 mod edits;

@@ -3,10 +3,11 @@
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::FxHashMap;
 use swarm_plan_core::plural::{NAMED, format_count, plural};
-use swarm_plan_lint::behavior::stack_labels::join_labels;
+use swarm_plan_lint::behavior::stack_labels::StackList;
 
 use crate::output::diff::View;
 use crate::output::diff::report::alike::{self, AlikeStacks};
+use crate::output::diff::report::commit_tags;
 use crate::output::diff::report::edits::NO_EFFECT;
 use crate::output::diff::report::line::EditLine;
 use crate::output::diff::report::rows::Row;
@@ -36,6 +37,8 @@ const MAX_HEADINGS: usize = 4;
 pub(crate) struct Section {
     /// Names the stacks and their files.
     pub heading: String,
+    /// The labels of the stacks whose rows it has.
+    pub labels: Vec<String>,
     pub rows: Vec<ShownRow>,
     /// Counts the rows that are left out.
     pub omitted: Option<String>,
@@ -85,6 +88,7 @@ pub(super) fn of(all: &[&ComparedStack], view: View) -> Vec<Section> {
         let omitted: usize = omitted.iter().map(|it| it.names.len()).sum();
         Section {
             heading: heading(stacks, all, folder.shows_all),
+            labels: stacks.iter().map(|it| it.label.clone()).collect(),
             rows: rows.iter().map(|it| folder.show(it, &stacks[0].label)).collect(),
             omitted: (omitted > 0)
                 .then(|| format!("and {} (-v lists them)", format_count(omitted, "more change"))),
@@ -107,7 +111,7 @@ fn omitted_stacks(stacks: &[&ComparedStack]) -> Option<Section> {
         format!("and {}{edited} (-v shows them)", format_count(stacks.len(), "more stack"));
     let names = Vec::from_iter(stacks.iter().map(|it| &it.about.name).collect::<IndexSet<_>>());
     let omitted = Some(join_at_most(&names, MAX_OMITTED_NAMES, "and"));
-    (!stacks.is_empty()).then(|| Section { heading, rows: Vec::new(), omitted })
+    (!stacks.is_empty()).then(|| Section { heading, labels: Vec::new(), rows: Vec::new(), omitted })
 }
 
 /// Names the stacks that share their rows, and their files. `all` has the other stacks too.
@@ -142,7 +146,7 @@ fn heading(stacks: &[&ComparedStack], all: &[&ComparedStack], shows_all: bool) -
             .is_some_and(|it| !it.names_command && !it.text.contains([' ', '.']))
     };
     if are_variants && (2..=NAMED).contains(&stacks.len()) && stacks.iter().all(is_environment) {
-        return join_labels(&stacks.iter().map(|it| &it.label).collect::<Vec<_>>(), NAMED);
+        return StackList::of(stacks.iter().map(|it| &it.label)).in_full();
     }
 
     let mut by_files: IndexMap<_, IndexSet<_>> = IndexMap::new();
@@ -209,7 +213,10 @@ impl<'a> RowFolder<'a> {
             predicate = format!("{predicate}{} {names}", row.effect.link_to_affected());
         }
 
-        let (edits, omitted) = self.shortened_edits(row, stack);
+        let (mut edits, omitted) = self.shortened_edits(row, stack);
+        if !self.shows_all {
+            commit_tags::shorten(&mut edits);
+        }
         let notes = omitted.into_iter().chain(row.notes.iter().cloned()).collect();
         ShownRow {
             symbol: row.effect.kind.symbol(),

@@ -124,6 +124,8 @@ pub(crate) struct Details {
     pub has_steps: bool,
     /// Where the tasks will run.
     pub placement: Option<ColumnTable>,
+    /// The listings that a page shows below the rows of the stack, and not with those of all stacks.
+    pub below_rows: Vec<CaptionedLines>,
     /// The plan for an HTML page.
     pub plan: Option<PlanData>,
 }
@@ -579,16 +581,18 @@ fn optional_sections(reviewed: &ReviewedComparison, options: ReportOptions) -> D
     let is_page = format == PlanFormat::Html;
 
     let mut listings = review.order().listings.clone();
+    let mut below_rows = Vec::new();
+    let asides = if is_page { &mut below_rows } else { &mut listings };
     if view.placement || is_page {
-        listings.extend(reviewed.remedy().iter().map(|it| format!("help: {it}").into()));
+        asides.extend(reviewed.remedy().iter().map(|it| format!("help: {it}").into()));
     }
     if view.unchanged || is_page {
         let left = leftover_objects::groups(reviewed.diff, review.swarm());
         let left = left.iter().map(|it| leftover_objects::sentence(it, true));
-        listings.extend(captioned(leftover_objects::TITLE, left.collect()));
+        asides.extend(captioned(leftover_objects::TITLE, left.collect()));
     }
     if view.unchanged {
-        listings.extend(captioned("Unchanged", unchanged_objects(reviewed)));
+        asides.extend(captioned("Unchanged", unchanged_objects(reviewed)));
     }
 
     let plan = reviewed.plan.filter(|_| view.placement && !is_page);
@@ -599,6 +603,7 @@ fn optional_sections(reviewed: &ReviewedComparison, options: ReportOptions) -> D
             && review.order().release.as_ref().is_some_and(Release::has_commands),
         placement: plan
             .map(|it| placement_table(it, &review.connections().entrances, &reviewed.broken())),
+        below_rows,
         plan: None,
     }
 }

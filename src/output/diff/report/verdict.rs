@@ -3,11 +3,11 @@
 //! It has the first two of these clauses that apply: why the deploy or the command fails, the new findings and the
 //! risks to data, the effects on the services, and the rest. What is left out is already in the report.
 
-use swarm_plan_core::plural::format_count;
+use swarm_plan_core::plural::{NAMED, format_count};
 use swarm_plan_lint::analysis::verdict::{
     Blame, DeployFailure, Effect, FailureReason, Objection, ProblemAssessment, Verdict,
 };
-use swarm_plan_lint::behavior::stack_labels::join_labels;
+use swarm_plan_lint::behavior::stack_labels::StackList;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
 use crate::output::change_gaps::ChangeGaps;
@@ -17,9 +17,6 @@ use crate::output::gaps::STACKS_BEYOND_LIMIT;
 use crate::output::summary::finding_counts;
 use crate::review::release::Release;
 use crate::review::text::{join_abbreviated, join_with_and};
-
-/// The most stacks that the verdict names.
-const MAX_STACKS: usize = 2;
 
 /// The most clauses of a verdict.
 const MAX_CLAUSES: usize = 2;
@@ -74,6 +71,13 @@ pub(super) fn ending(verdict: &Verdict, counts: &Counts) -> Ending {
         let news = format!("Docker no longer rejects {names}");
         repair = first.fixed_error.as_ref().map(|it| format!("This change fixes an error: {it}."));
         if clauses.len() < room {
+            // The stacks that fail get the names for which a verdict has room.
+            let failing = deploy_failure(verdict).map_or(0, |it| it.stacks.len());
+            let news = if failing > 0 && failing + fixed.len() > NAMED {
+                format!("Docker no longer rejects {}", format_count(fixed.len(), "other stack"))
+            } else {
+                news
+            };
             let has_problem = verdict.fails() || !counts.findings.is_empty();
             clauses.insert(if has_problem { clauses.len() } else { 0 }, news);
         } else {
@@ -297,6 +301,6 @@ impl Counts<'_> {
         };
         let names: Vec<_> =
             labels.iter().map(AsRef::as_ref).map(|it| name_of(it).unwrap_or(it)).collect();
-        join_labels(&names, MAX_STACKS)
+        StackList::of(names).for_long_verdict()
     }
 }

@@ -27,7 +27,7 @@ function drawnGraph({ answer: { map: { boxes, arrows } }, includes }, proxies) {
 /**
  * Builds the map of routes, ports, services, networks and calls. `choose` makes a failure the scenario. `onNewWidth` is told whether
  * the map is taller than the window, each time that it has been laid out for another width.
- * Returns the `element`, and `show`, which draws it for a failure or `null` once it is in the document.
+ * Returns the `element`, `show`, which draws it for a failure or `null` once it is in the document, and `closePanel`.
  */
 function buildMap(view, choose, onNewWidth) {
   const { plan, answer, onlyStack, short, failures, FAULT } = view;
@@ -77,7 +77,7 @@ function buildMap(view, choose, onNewWidth) {
     element: make("div", { class: "part" }, make("div", { class: "drawing" },
       make("svg", { "aria-hidden": "true" }, part.arrows.map((it) => lines.get(it))), inOneColumn(part, isEntrance).order.map((it) => elements[it]))),
   }));
-  const details = make("div", { class: "details", "aria-live": "polite" });
+  const details = floating(make("div", { class: "details", "aria-live": "polite" }), () => chosen !== null && whole.open && isInView(canvas), () => elements[chosen]);
   const menu = make("select", { onchange: () => choose(failures[menu.value] || null) },
     make("option", { value: "" }, "this deploy"), failures.map((it, at) => make("option", { value: at }, scenarioName(it))));
   const networkButtons = networks.slice(0, NETWORK_BUTTONS).map((name) => make("button", {
@@ -165,7 +165,17 @@ function buildMap(view, choose, onNewWidth) {
     networkButtons.forEach((it, at) => it.setAttribute("aria-pressed", String(networks[at] === network)));
     const hadFocus = details.contains(document.activeElement);
     details.replaceChildren(...(chosen === null ? [] : describe(chosen)));
+    placePanels();
     if (hadFocus) details.querySelector("button")?.focus({ preventScroll: true });
+  }
+  /** Ends the selection of a box, which gets the focus back from the panel. Returns whether the reader could see the panel. */
+  function closePanel() {
+    if (details.hidden) return false;
+    const [box, hadFocus] = [elements[chosen], details.contains(document.activeElement)];
+    chosen = null;
+    paint();
+    if (hadFocus) box.focus();
+    return true;
   }
   /** Lists the calls from and to a box, each with the place where it is written. */
   function describe(box) {
@@ -178,7 +188,7 @@ function buildMap(view, choose, onNewWidth) {
     const from = calls.filter((call) => isService && call.caller === it.name && call.resolution !== "itself");
     const to = calls.filter((call) => (isService ? call.caller !== it.name && call.services.includes(it.name) : it.kind === "missing" && call.host === it.name && call.resolution === "missing"));
     const proxy = it.kind === "route" && proxies.get(it.name);
-    return [make("header", null, make("b", null, breakable(it.kind === "missing" ? it.name : short(it.name))), make("button", { class: "small", type: "button", onclick: () => { chosen = null; paint(); elements[box].focus({ preventScroll: true }); } }, "close")),
+    return [make("header", null, make("b", null, breakable(it.kind === "missing" ? it.name : short(it.name))), make("button", { class: "small", type: "button", onclick: closePanel }, "close (Esc)")),
       make("ul", null, it.lines.map((line) => make("li", null, `${it.kind} `, make("code", null, line), proxy ? make("span", { class: "soft" }, ` through ${short(proxy)}`) : null)),
         from.map(entry(() => "calls ")), to.map(entry((call) => `${short(call.caller)} calls it as `))),
       make("p", null, it.kind === "service" ? prose(consequence(box)) : "")];
@@ -207,6 +217,7 @@ function buildMap(view, choose, onNewWidth) {
   whole.addEventListener("toggle", arrange);
   return {
     element: whole,
+    closePanel,
     show(lost) {
       failure = lost;
       menu.value = lost ? failures.indexOf(lost) : "";

@@ -1,28 +1,33 @@
 //! The plan as a self-contained HTML page, with a map, interactive node failures and update
 //! timelines.
 //!
-//! `write` embeds the plan as JSON, from which the page's script draws it. `map` supplies the boxes and arrows.
+//! `write` embeds the plan as JSON, from which the page's script draws it. `map` supplies the boxes and arrows, and
+//! `scenarios` all that it says about a failure.
 
 mod map;
+mod scenarios;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 use quick_xml::escape::escape;
 use serde_json::{Value, json};
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::format_count;
-use swarm_plan_lint::analysis::requests::InboundRoutes;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use termcolor::{NoColor, WriteColor};
 
-use crate::output::finding::{FindingBlock, group_by_remedy};
+use crate::output::finding::{FindingBlock, drop_repeated_notes, group_by_remedy};
 use crate::output::plan::html::map::ServiceMap;
-use crate::output::plan::report::{PlanSummary, SwarmSummary, cells_after, swarm_result};
+use crate::output::plan::html::scenarios::Scenarios;
+use crate::output::plan::json::RoomJson;
+use crate::output::plan::report::{FINISHED, PlanSummary, SwarmSummary, swarm_result};
 use crate::output::plan::{ShownSections, human, json, wording};
 use crate::output::status_symbols::{StatusSymbol, verdict_word};
+use crate::output::swarm_report::SwarmSection;
 use crate::output::table::TableCell;
 use crate::output::{WIDTH, gaps};
+use crate::review::connections::Connections;
 use crate::review::reported_finding::DisprovedPart;
 use crate::review::simulation::SwarmPlan;
 use crate::review::single_points::SinglePoints;
@@ -40,6 +45,7 @@ impl SwarmPage {
     pub(in crate::output) const SECTIONS_SCRIPT: &str = concat!(
         "\"use strict\";\n",
         include_str!("elements.js"),
+        include_str!("viewport.js"),
         include_str!("view.js"),
         include_str!("layout.js"),
         include_str!("drawing.js"),
@@ -54,14 +60,22 @@ impl SwarmPage {
     pub(in crate::output) fn data_of_diff(
         plan: &Plan,
         swarm: &SwarmSelection,
-        entrances: &InboundRoutes,
+        connections: &Connections,
         broken: &BTreeMap<String, DisprovedPart>,
         single_points: Option<&SinglePoints>,
     ) -> io::Result<Value> {
+        let entrances = &connections.entrances;
         let planned =
             SwarmPlan { single_points, broken, entrances, ..SwarmPlan::of_simulation(plan, swarm) };
         let document: Value = serde_json::from_str(&document(&planned)?)?;
-        let mut answer = answer(&SwarmSummary::new(&planned), None);
+        let summary = SwarmSummary::new(&planned);
+        // The table is that of the terminal, which has no order. Only the failures name routes and callers.
+        let scenarios = Scenarios::of(
+            &summary,
+            &SwarmPlan { connections, ..planned },
+            None::<&SwarmSection<()>>,
+        );
+        let mut answer = answer(&summary, &scenarios, None, false);
         // A diff simulates one stack, without the proxies and the callees that it needs from others.
         answer["scope"] = plan.stack.into();
         Ok(json!({ "plan": document, "answer": answer }))
@@ -74,6 +88,7 @@ impl SwarmPage {
 /// json`, and `answer` the tables and sentences as the terminal words them.
 pub(super) fn write(
     report: &PlanSummary,
+    sections: ShownSections,
     origin: Option<&str>,
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
@@ -102,11 +117,12 @@ pub(super) fn write(
     let mut text = NoColor::new(Vec::new());
     human::write(report, ShownSections::ALL, WIDTH, &mut text)?;
 
-    let rejections = swarms.rejections().filter_map(|it| it.errors.first());
+    let shows_all = sections.shows_all_sections();
+    let rejections = grouped(swarms.rejections().flat_map(|it| it.errors.clone()), shows_all);
     let summary = json!({
         "verdict": verdict_word(conclusion.status.into()),
         "text": conclusion.verdict,
-        "rejections": rejections.map(finding_json).collect::<Value>(),
+        "rejections": rejections,
         "origin": origin,
     });
 
@@ -118,7 +134,7 @@ pub(super) fn write(
         "script" => write!(out, "{}{SCRIPT}", SwarmPage::SECTIONS_SCRIPT),
         "summary" => write!(out, "{}", embedded(&summary.to_string())),
         "data" => write!(out, "{}", embedded(&data)),
-        "answer" => write!(out, "{}", embedded(&answers_json(report))),
+        "answer" => write!(out, "{}", embedded(&answers_json(report, shows_all))),
         "not-checked" => write!(out, "{gaps}"),
         "text" => write!(out, "{}", escape(String::from_utf8_lossy(text.get_ref()))),
         _ => Ok(()),
@@ -148,26 +164,37 @@ fn fill_template(
 }
 
 /// Returns the name, the verdict and the answer of each swarm as a JSON array.
-fn answers_json(report: &PlanSummary) -> String {
+fn answers_json(report: &PlanSummary, shows_all: bool) -> String {
     let answers = report.swarms.0.iter().map(|swarm| {
         let planned = swarm.content.as_ref();
         let status =
             planned.map_or(StatusSymbol::Fails, |it| it.planned.status_with_rejected().into());
-        let answer = planned.map(|it| answer(it, ServiceMap::of(it).as_ref()));
+        let answer = planned.map(|it| {
+            let scenarios = Scenarios::of(it, &it.planned, Some(swarm));
+            answer(it, &scenarios, ServiceMap::of(it).as_ref(), shows_all)
+        });
         json!({ "name": swarm.name, "verdict": verdict_word(status), "answer": answer })
     });
     answers.collect::<Value>().to_string()
 }
 
-/// Returns the findings, the tables and the map for the page's script, worded as in the terminal.
-fn answer(swarm: &SwarmSummary, map: Option<&ServiceMap>) -> Value {
+/// Returns the findings, the tables and the map for the page's script, worded as in the terminal. With `-v`,
+/// the page `shows_all` findings in full.
+fn answer(
+    swarm: &SwarmSummary,
+    scenarios: &Scenarios,
+    map: Option<&ServiceMap>,
+    shows_all: bool,
+) -> Value {
     let SwarmSummary { planned, services, .. } = swarm;
     // The script finds a row by the full name of its service, and prints that as `written_names` has it.
     let rows: Vec<_> = services.rows().map(|it| services.cells(it.service.name, it)).collect();
 
     let plan = planned.plan;
     // The tasks of a one-shot service, such as a migration, are not meant to keep running, so its update is not drawn.
-    let of_one_shots = plan.updates.iter().filter(|it| !wording::updates_server(plan, it));
+    let updated = planned.on_remaining_nodes().map_or(plan, |it| it.plan);
+    let of_one_shots = updated.updates.iter().filter(|it| !wording::updates_server(updated, it));
+    let finished = plan.services.iter().filter(|it| plan.has_finished(it)).map(|it| it.name);
     json!({
         "one_shots": of_one_shots.map(|it| plan.services[it.service].name).collect::<Value>(),
         // How to color what goes wrong in the simulation: as a failure, or as a risk if it rests on a guess.
@@ -175,9 +202,11 @@ fn answer(swarm: &SwarmSummary, map: Option<&ServiceMap>) -> Value {
         "hides_nodes": planned.hides_nodes(),
         "assumed_nodes": wording::assumed_nodes(planned),
         "result": { "verdict": verdict_word(planned.status.into()), "text": swarm_result(planned) },
-        "findings": findings(planned),
-        "effects": failure_effects(swarm),
-        "has_missing_tasks": has_missing_tasks(planned),
+        "findings": findings(planned, shows_all),
+        "scenarios": scenarios,
+        "room": room(planned),
+        "failing": failing_services(planned),
+        "finished": { "services": finished.collect::<Value>(), "cell": cell_json(&FINISHED.into()) },
         "needs": needs(planned),
         "map": map,
         "heads": services.heads(),
@@ -203,14 +232,26 @@ fn written_names(plan: &Plan) -> Value {
     names.collect()
 }
 
-/// Whether some tasks do not run even without a failure, so that they cannot recover from one.
-fn has_missing_tasks(planned: &SwarmPlan) -> bool {
+/// Returns the updates and the capacities that replace those in the JSON of the plan, as they do in the terminal: after
+/// `--down` or `--drain` those of the remaining nodes, and without a quorum none.
+fn room(planned: &SwarmPlan) -> Value {
+    match planned.on_remaining_nodes() {
+        Some(_) if planned.plan.what_if.is_none() => Value::Null,
+        Some(remaining) => json!(RoomJson::of(&remaining)),
+        None => json!(RoomJson::default()),
+    }
+}
+
+/// Returns the names of the services whose tasks will not all work, even without a failure.
+fn failing_services(planned: &SwarmPlan) -> Value {
     let plan = planned.plan;
-    let mut servers = plan.services.iter().filter(|it| it.key.is_some() && !it.spec.mode.is_job());
-    servers.any(|it| {
-        (wording::running(it, plan.facts) as u64) + it.beyond < it.wanted()
-            || planned.broken.get(it.name) == Some(&DisprovedPart::Tasks)
-    })
+    let failing = plan.services.iter().filter(|it| {
+        it.missing() > 0
+            || it.is_refused()
+            || it.is_rejected(plan.facts)
+            || planned.broken.contains_key(it.name)
+    });
+    failing.map(|it| it.name).collect()
 }
 
 fn rows_json(rows: &[Vec<TableCell>]) -> Value {
@@ -230,7 +271,7 @@ fn cell_json(cell: &TableCell) -> Value {
 }
 
 /// Returns the findings of a swarm in the same blocks as in the terminal, each with the names of the `stacks` that have it.
-fn findings(planned: &SwarmPlan) -> Value {
+fn findings(planned: &SwarmPlan, shows_all: bool) -> Value {
     let mut findings = Vec::from_iter(planned.status_findings);
     findings.sort_by_key(|it| (!it.fails_deploy, std::cmp::Reverse(it.severity)));
     let blocks = findings.into_iter().map(|finding| FindingBlock {
@@ -240,7 +281,14 @@ fn findings(planned: &SwarmPlan) -> Value {
             .collect(),
         ..planned.block(finding)
     });
-    group_by_remedy(blocks, false).iter().map(finding_json).collect()
+    grouped(blocks, shows_all)
+}
+
+/// Merges findings and leaves out notes as the terminal does.
+fn grouped(blocks: impl Iterator<Item = FindingBlock>, shows_all: bool) -> Value {
+    let mut blocks = group_by_remedy(blocks.map(|it| it.quoting_docker(shows_all)), shows_all);
+    drop_repeated_notes(&mut blocks);
+    blocks.iter().map(finding_json).collect()
 }
 
 /// Returns the lines of a finding, worded as in the terminal.
@@ -257,33 +305,6 @@ fn finding_json(finding: &FindingBlock) -> Value {
         "stacks": finding.stacks,
         "remarks": remarks.collect::<Value>(),
     })
-}
-
-/// Returns the cost of each failure by its name, and the services that it might hit although the plan has them elsewhere.
-///
-/// Its `rows` have the task count and the nodes of each service that it hits.
-fn failure_effects(swarm: &SwarmSummary) -> Value {
-    let planned = &swarm.planned;
-    let plan = planned.plan;
-    let rows_by_index: BTreeMap<_, _> = swarm.services.rows().map(|it| (it.index, it)).collect();
-    let costs = wording::FailureCosts::new(planned);
-    let effects = plan.failures.iter().chain(&plan.what_if).map(|failure| {
-        let text = wording::FailureText::new(planned, failure);
-        let at_risk = text.effect.possible.iter().filter(|(_, it)| it.is_at_risk());
-        let possible: Value =
-            at_risk.map(|(it, _)| json!({ "service": plan.services[*it].name })).collect();
-        let hit_rows = failure.hits.iter().filter_map(|it| rows_by_index.get(&it.service));
-        let rows = hit_rows.map(|row| {
-            let cells = cells_after(planned, row, failure);
-            (row.service.name, cells.iter().map(cell_json).collect::<Value>())
-        });
-        let facts = costs.cell(&text, &BTreeSet::new()).unwrapped_lines();
-        (
-            wording::lost_short(plan, &failure.lost),
-            json!({ "facts": facts, "damage": (!failure.is_survived()).then(|| text.lasting_damage()), "possible": possible, "rows": rows.collect::<Value>() }),
-        )
-    });
-    effects.collect()
 }
 
 /// Returns the names of the callees and proxies of each service. The page follows them to show one stack.

@@ -1,9 +1,9 @@
 /**
  * Builds the section of the nodes and their tasks. `choose` makes a failure the scenario, or ends it for `null`. Returns the
- * `element`, and `show`, which draws it for a failure or `null`.
+ * `element`, `show`, which draws it for a failure or `null`, and `revealResult`, which goes to the card of that failure.
  */
 function buildNodes(view, choose) {
-  const { plan, answer, failures, service, own, short, dot } = view;
+  const { plan, answer, failures, service, own, short, dot, scenarioOf } = view;
   const MOST = 300;
   const stage = make("div", { class: "zones" });
   const tools = make("div", { class: "bar" });
@@ -17,7 +17,23 @@ function buildNodes(view, choose) {
   /** The scenario, and the one before it. */
   let [lost, previous] = [null, null];
   let wanted = "";
-  const toggle = (failure) => choose(lost === failure ? null : failure);
+  /** Returns what a click on a button does. Safari doesn't focus a button, but the focus decides what stays in place. */
+  const clickFor = (next) => ({ currentTarget }) => {
+    currentTarget.focus({ preventScroll: true });
+    choose(next());
+  };
+  const toggle = (failure) => clickFor(() => (lost === failure ? null : failure));
+  const summary = floating(make("div", { class: "scenario" }), isResultOutOfView, () => element.querySelector("[aria-pressed=true]"));
+
+  /** Whether the reader sees the nodes of a scenario that they have chosen, but not the start of its card. */
+  function isResultOutOfView() {
+    const START = 140;
+    return Boolean(lost) && !plan.what_if && element.open && isInView(stage) && result.getBoundingClientRect().top > innerHeight - Math.min(START, result.offsetHeight);
+  }
+  function revealResult() {
+    reveal(result);
+    result.firstChild.focus({ preventScroll: true });
+  }
 
   /** Shows how much of a resource is reserved, with `more` for the tasks that move here. A bar needs both a size and a reservation. */
   function meter(label, { total, reserved }, more, words) {
@@ -42,20 +58,25 @@ function buildNodes(view, choose) {
     const gone = Boolean(lost && lost.nodes.includes(node.name));
     const got = came.get(node.name) || [];
     const off = node.state !== "ready" || node.availability === "drain";
-    const state = [node.state !== "ready" ? node.state : null, { drain: "drained", pause: "paused" }[node.availability] || null, gone ? "lost" : null];
+    const isDrained = gone && scenarioOf(lost).drained.includes(node.name);
+    const availability = isDrained ? "drain" : node.availability;
+    const state = [node.state !== "ready" ? node.state : null, { drain: "drained", pause: "paused" }[availability], gone && !isDrained ? "lost" : null];
+    // A job has ended by the time that a node is lost.
+    const tasks = (here.get(node.name) || []).filter((it) => !lost || !answer.finished.services.includes(it.service));
+    const amount = (it) => (gone ? { ...it, reserved: 0 } : it);
     const more = (field) => got.reduce((sum, it) => sum + service(it.service).reservations[field], 0);
     const asButton = plan.what_if ? null : {
       type: "button", "aria-pressed": String(gone),
       title: failure ? (gone ? "Bring the node back" : `Show the cluster without ${node.name}`) : "The failure of this node is not simulated",
-      onclick: () => { if (gone) choose(null); else if (failure) choose(failure); },
+      onclick: clickFor(() => (gone ? null : failure ?? lost)),
     };
     return make(asButton ? "button" : "div", {
-      class: `node ${node.role}${off ? " off" : ""}${got.length ? " got" : ""}${gone ? " lost" : ""}`, "data-node": node.name, ...asButton,
+      class: `node ${node.role}${off || isDrained ? " off" : ""}${got.length ? " got" : ""}${gone && !isDrained ? " lost" : ""}`, "data-node": node.name, ...asButton,
     }, make("header", null, make("b", null, breakable(node.name)), make("span", { class: "soft" }, node.role),
       state.filter(Boolean).map((it) => make("span", { class: "badge bad" }, it))),
-    meter("CPUs", node.nano_cpus, more("nano_cpus"), cpus), meter("memory", node.memory_bytes, more("memory_bytes"), memory),
-    Object.entries(node.generic).map(([kind, it]) => meter(kind, it, 0, String)),
-    make("span", { class: "chips" }, chips(here.get(node.name) || [], gone ? "lost" : "here"), chips(got, "came", "+ ")));
+    meter("CPUs", amount(node.nano_cpus), more("nano_cpus"), cpus), meter("memory", amount(node.memory_bytes), more("memory_bytes"), memory),
+    Object.entries(node.generic).map(([kind, it]) => meter(kind, amount(it), 0, String)),
+    make("span", { class: "chips" }, chips(tasks, gone ? "stopped" : "here"), chips(got, "came", "+ ")));
   }
   /** Gives the focus of a button that was `removed` to its new copy, or else to a node of the scenario that it has ended. */
   function passFocus(removed) {
@@ -66,6 +87,7 @@ function buildNodes(view, choose) {
   }
   function draw() {
     const focused = document.activeElement;
+    const hadFocus = element.contains(focused);
     const came = grouped(lost ? lost.moves : [], (it) => it.to);
     let shown = plan.nodes.filter((it) => wanted === "" || it.name.includes(wanted) || (it.zone || "").includes(wanted));
     if (shown.length > MOST && lost) shown = shown.filter((it) => lost.nodes.includes(it.name) || came.has(it.name));
@@ -76,8 +98,8 @@ function buildNodes(view, choose) {
       const failure = failureOf("zone", `zone ${zone}`);
       const gone = Boolean(failure && lost === failure);
       const head = zone === "" ? null : make("header", null, make("b", { class: "name" }, `zone ${zone}`),
-        failure ? make("button", { class: "small", type: "button", "aria-pressed": String(gone), "data-zone": zone, onclick: () => toggle(failure) }, gone ? "bring it back" : "without it") : null);
-      return make("div", { class: zone === "" ? "bare" : `zone${gone ? " gone" : ""}`, style: zone === "" ? null : `flex-grow:${nodes.length}` }, head,
+        failure ? make("button", { class: "small", type: "button", "aria-pressed": String(gone), "data-zone": zone, onclick: toggle(failure) }, gone ? "bring it back" : "without it") : null);
+      return make("div", { class: zone === "" ? "bare" : `zone${gone ? " gone" : ""}`, style: zone === "" ? null : `--nodes:${nodes.length}` }, head,
         make("div", { class: "nodes" }, nodes.map((it) => drawNode(it, came))));
     }));
     if (hidden > 0) stage.append(make("p", { class: "soft bare" }, `${plural(hidden, "node")} not shown`));
@@ -87,14 +109,15 @@ function buildNodes(view, choose) {
     nowhere.replaceChildren(...(all.length ? [make("div", { class: "card nowhere", id: "nowhere" }, make("b", { class: "bad" }, "Without a node"),
       make("div", { class: "chips" }, chips(all, "waits")))] : []));
     result.replaceChildren(...(lost ? [failureCard(view, lost, plan.what_if ? null : () => choose(null))] : []));
-    if (focused && !focused.isConnected) passFocus(focused);
+    summary.replaceChildren(...(lost && !plan.what_if ? failureSummary(view, lost, revealResult, () => choose(null)) : []));
+    if (hadFocus && !focused.isConnected) passFocus(focused);
     for (const it of tools.querySelectorAll("[data-failure]")) it.setAttribute("aria-pressed", String(Boolean(lost && it.getAttribute("data-failure") === lost.lost)));
   }
   // Pairs of managers get buttons only if there are at most three. The failure table lists all.
   const pairs = failures.filter((it) => it.kind === "managers");
   const others = failures.filter((it) => it.kind === "host").concat(pairs.length <= 3 ? pairs : []);
   tools.append(failures.length ? make("span", { class: "soft" }, "Choose a node to see the cluster without it.") : "",
-    ...others.map((it) => make("button", { class: "small", type: "button", "aria-pressed": "false", "data-failure": it.lost, onclick: () => toggle(it) }, scenarioName(it))));
+    ...others.map((it) => make("button", { class: "small", type: "button", "aria-pressed": "false", "data-failure": it.lost, onclick: toggle(it) }, scenarioName(it))));
   if (plan.nodes.length > 24) {
     tools.append(make("input", { type: "search", placeholder: "find a node or zone", "aria-label": "find a node or zone", oninput: (event) => { wanted = event.target.value; draw(); } }));
   }
@@ -106,9 +129,10 @@ function buildNodes(view, choose) {
   });
   const notes = [view.whyNoScenario, !view.judgesFailures && answer.about_nodes].filter(Boolean);
   const element = section({ id: "nodes", title: plan.assumed_nodes ? "Assumed nodes" : "Nodes", isOpen: true },
-    notes.length ? make("p", { class: "note" }, withCode(notes.join(" "))) : null, tools.children.length ? tools : null, stage, nowhere, result);
+    notes.length ? make("p", { class: "note" }, withCode(notes.join(" "))) : null, tools.children.length ? tools : null, stage, summary, nowhere, result);
   return {
     element,
+    revealResult,
     show(failure) {
       [previous, lost] = [lost, failure];
       draw();

@@ -2,7 +2,7 @@
 
 /**
  * Builds the sections of a view. `choose` makes a failure the scenario, and `select` shows another stack. Returns the `elements`,
- * `show`, which draws them for a failure or `null`, and `showUpdate`, which opens a timeline.
+ * `show`, which draws them for a failure or `null`, `showUpdate`, which opens a timeline, and the `closePanel` of the map.
  */
 function buildSections(view, choose, select) {
   const map = view.answer.map && buildMap(view, choose, placeTables);
@@ -20,20 +20,23 @@ function buildSections(view, choose, select) {
     areTablesFirst = isMapTall;
   }
   const pending = pendingSection(view);
-  const last = [updates.element, placementSection(view), addressesSection(view), capacitySection(view), quorumSection(view)];
+  const capacity = capacitySection(view);
+  const last = [updates.element, placementSection(view), addressesSection(view), capacity, quorumSection(view)];
   return {
-    elements: [...first, load, pending, failuresSection(view, (it) => { choose(it); reveal(nodes.element); }), ...last].filter(Boolean),
+    elements: [...first, load, pending, failuresSection(view, (it) => { choose(it); nodes.revealResult(); }), ...last].filter(Boolean),
     show(lost) {
       figures?.replaceChildren(...tiles(view, lost).children);
-      showScenario(view, lost, { services, nodes, unaffected: [load, pending, ...last] });
+      showScenario(view, lost, { services, nodes, others: [load, pending, ...last], remaining: view.plan.what_if ? [updates.element, capacity] : [] });
       map?.show(lost);
     },
     showUpdate: updates.show,
+    closePanel: () => Boolean(map?.closePanel()),
   };
 }
 
 /** Fills `main` with the plan of one swarm, and the element with its `gaps`. `state` has the parameters of the URL fragment, and `signal` ends the listeners outside `main`.
- * `page` has the `origin` of the plan, and its `verdict` if this swarm's heading is that of the whole page. */
+ * `page` has the `summary` of all swarms, whether this one `isOnlySwarm`, whether its result `isHeading` of the page, and the sentences
+ * about `unknown` parts of the link. */
 function showPlan(main, plan, answer, gaps, state, signal, page) {
   const whole = viewOf(plan, answer, null);
   let stack = plan.stacks?.includes(state.stack) ? state.stack : null;
@@ -41,7 +44,9 @@ function showPlan(main, plan, answer, gaps, state, signal, page) {
   let sections = null;
   const currentState = () => ({ swarm: state.swarm, stack, without: plan.what_if ? null : lost?.lost });
   const menu = plan.stacks && buildStackMenu(whole, select);
-  const footer = make("footer", null, [`swarm-plan ${plan.version}`, page.origin, plan.summary.left_out].filter(Boolean).join(" · "));
+  const footer = make("footer", null, [`swarm-plan ${plan.version}`, page.summary.origin, plan.summary.left_out].filter(Boolean).join(" · "));
+  const unknown = [...page.unknown, ...unknownPartsOfLink(whole, state)];
+  const notice = unknown.length ? make("p", { id: "unknown-link", class: "card", role: "status" }, withCode(unknown.join(" "))) : null;
   function draw() {
     for (const it of sections?.elements || []) it.remove();
     sections = buildSections(viewOf(plan, answer, stack), choose, select);
@@ -51,34 +56,67 @@ function showPlan(main, plan, answer, gaps, state, signal, page) {
     main.querySelector("#contents")?.remove();
     const isLong = main.offsetHeight > 2 * innerHeight;
     if (isLong) main.querySelector(".section")?.before(contents([...main.querySelectorAll(":scope > .section")], currentState()));
+    placePanels();
   }
   function choose(failure) {
     lost = failure;
     remember(currentState(), "replaceState");
-    main.querySelector("#result").replaceWith(headline(whole, lost, page.verdict));
-    sections.show(lost);
+    keepInPlace(() => {
+      notice?.remove();
+      showHeadings();
+      sections.show(lost);
+    });
+    for (const link of main.querySelectorAll("#contents a")) link.href = linkTo(link.dataset.section, currentState());
+  }
+  function showHeadings() {
+    main.querySelector("#result").replaceWith(headline(whole, lost, page));
+    // The verdict of several swarms stays, because a scenario says nothing about the others.
+    if (page.isOnlySwarm) main.querySelector("#verdict")?.replaceWith(pageVerdict(headingsOf(whole, lost)?.page ?? page.summary));
   }
   function select(name) {
     stack = name;
     remember(currentState(), "pushState");
+    notice?.remove();
     draw();
     main.scrollIntoView();
     document.getElementById("stack").focus();
   }
   main.classList.toggle("uncertain", answer.fault !== "bad");
-  main.append(headline(whole, lost, page.verdict), menu?.element ?? "", gaps, footer);
-  document.addEventListener("keydown", (event) => { if (event.key === "Escape" && lost && !plan.what_if) choose(null); }, { signal });
+  main.append(make("header", { id: "result" }), notice ?? "", menu?.element ?? "", gaps, footer);
+  showHeadings();
+  document.addEventListener("keydown", (event) => {
+    if (event.key === "Escape" && !sections.closePanel() && lost && !plan.what_if) choose(null);
+  }, { signal });
   matchMedia("print").addEventListener("change", () => sections.show(lost), { signal });
   draw();
+  if (notice) {
+    notice.scrollIntoView({ block: "nearest" });
+    return;
+  }
   sections.showUpdate(state.update, Number(state.at) || 0);
   const linked = sections.elements.find((it) => it.matches(".section") && it.id === state.section);
   if (linked) reveal(linked);
 }
 
+/** Returns a sentence for each name in the `state` of a link that the plan doesn't have, as after a node was renamed. */
+function unknownPartsOfLink({ plan, failures }, { stack, without, update }) {
+  const sentences = [];
+  if (stack && !(plan.stacks ?? [plan.stack]).includes(stack)) sentences.push(`This plan has no stack \`${stack}\`, so the page shows ${plan.stacks ? "all stacks" : plan.stack}.`);
+  if (without && !failures.some((it) => it.lost === without)) {
+    const isKnown = plan.nodes.some((it) => it.name === without) || plan.failures.some((it) => it.lost === without);
+    const cause = isKnown ? `The failure of \`${without}\` is not a scenario of this page` : `This plan has no node \`${without}\``;
+    sentences.push(`${cause}, so the page shows the swarm ${plan.what_if ? scenarioName(plan.what_if) : "without a failure"}.`);
+  }
+  if (update && !plan.update.some((it) => it.service === update)) sentences.push(`This plan has no update of \`${update}\`.`);
+  return sentences;
+}
+
+const linkTo = (section, state) => `#${fragmentOf({ ...state, section })}`;
+
 /** Links to these sections. A link that is copied or opened in another tab keeps the `state` of the page. */
 function contents(sections, state) {
   const link = (target) => make("a", {
-    class: "link", href: `#${fragmentOf({ ...state, section: target.id })}`,
+    class: "link", href: linkTo(target.id, state), "data-section": target.id,
     onclick(event) {
       event.preventDefault();
       reveal(target);
@@ -114,9 +152,8 @@ window.addEventListener("beforeprint", () => {
   const summary = read("summary");
   const planned = swarms.filter((it) => it.answer);
   // The result of the only swarm is the verdict of the page, unless it leaves out a stack.
-  const top = swarms.length === 1 && !summary.rejections.length ? []
-    : [verdictCard(summary.verdict, make("h1", null, withCode(summary.text))), ...summary.rejections.map(findingCard)];
-  const page = { origin: summary.origin, verdict: top.length ? null : summary };
+  const page = { summary, isOnlySwarm: swarms.length === 1, isHeading: swarms.length === 1 && !summary.rejections.length };
+  const top = page.isHeading ? [] : [pageVerdict(summary), ...rejectionCards(summary.rejections)];
   if (!planned.length) {
     main.append(...top, make("footer", null, summary.origin));
     return;
@@ -136,7 +173,8 @@ window.addEventListener("beforeprint", () => {
     make("b", { class: it.verdict }, SIGNS[it.verdict]), ` ${it.name}${it.answer ? "" : ": cannot be deployed"}`);
     main.replaceChildren(...top, ...(swarms.length > 1 ? [make("nav", { class: "bar" }, `${swarms.length} swarms:`, swarms.map(button))] : []));
     const index = planned.indexOf(swarm);
-    showPlan(main, plans[index], swarm.answer, gaps[index], { ...state, swarm: numberOf(swarm) }, listeners.signal, page);
+    const unknown = state.swarm && swarm !== swarms[state.swarm - 1] ? [`This page has no plan of a swarm \`${state.swarm}\`, so it shows that of ${swarm.name}.`] : [];
+    showPlan(main, plans[index], swarm.answer, gaps[index], { ...state, swarm: numberOf(swarm) }, listeners.signal, { ...page, unknown });
   }
   function go(state) {
     remember(state, "pushState");

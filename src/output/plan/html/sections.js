@@ -16,36 +16,35 @@ function findingCard(it) {
     it.location && make("p", { class: "soft" }, breakable(`${it.location} ${it.rule}`)), it.remarks.map(remark));
 }
 
-/** Returns the `verdict` and the `text` for a failure that the reader has chosen. */
-function scenarioResult(view, lost) {
-  const { plan, answer } = view;
-  const { survived } = resultOf(view, lost);
-  const possible = answer.effects[lost.lost].possible.map((it) => view.shown(it.service));
-  const own = !survived ? answer.fault : possible.length ? "doubtful" : "good";
-  // The managers of assumed nodes say nothing about the real quorum.
-  const damage = (lost.quorum || !plan.assumed_nodes) && answer.effects[lost.lost].damage;
-  const tasks = answer.has_missing_tasks ? "the tasks that were running" : "all tasks";
-  const recovery = !survived ? "not all tasks will recover" : possible.length ? `${few(possible, 3)} might not recover` : `${tasks} will recover`;
-  const text = damage || `${recovery} without ${lost.lost}`;
-  // A problem of the deploy itself remains in every scenario.
-  const remains = answer.result.verdict !== "good";
-  return {
-    verdict: ["bad", "doubtful", "good"].find((it) => it === own || it === answer.result.verdict),
-    text: `${text}${remains ? `. With all nodes, ${answer.result.text}` : ""}`,
-  };
+/** The last line of the terminal, for a page that has more than the plan of one swarm. */
+function pageVerdict({ verdict, text }) {
+  const header = verdictCard(verdict, make("h1", null, withCode(text)));
+  header.id = "verdict";
+  return header;
 }
 
-/**
- * The result of a swarm, or that of the failure which the reader has chosen. If it is the heading of the page, `pageVerdict` is the
- * last line of the terminal. Otherwise that is `null`.
- */
-function headline(view, lost, pageVerdict) {
+/** Returns the first of some `cards`, and folds the rest. */
+function foldedCards(cards, noun) {
+  const MOST = 5;
+  return [cards.slice(0, MOST), folded(cards.slice(MOST), plural(cards.length - MOST, `more ${noun}`))];
+}
+const folded = (cards, label) => (cards.length ? make("details", { class: "folded" }, make("summary", null, label), cards) : null);
+
+/** The errors of the stacks that Docker rejects. */
+const rejectionCards = (errors) => foldedCards(errors.map(findingCard), "error").flat().filter(Boolean);
+
+/** Returns what `plan --down` concludes for the failure `lost` that the reader has chosen, as the verdict of the `page` and the `result` of its swarm. */
+const headingsOf = (view, lost) => (lost ? view.scenarioOf(lost).headings : null);
+
+/** The result of a swarm, or that of the failure which the reader has chosen. It can be the heading of the `page`. */
+function headline(view, lost, page) {
   const { plan, answer } = view;
+  const chosen = headingsOf(view, lost);
   const titled = ({ verdict, text }) => ({ verdict, text: `${plan.labels?.length === 1 ? plan.labels[0] : plan.stack}: ${text}` });
-  const { verdict, text } = lost && !plan.what_if ? titled(scenarioResult(view, lost)) : pageVerdict ?? titled(answer.result);
+  const { verdict, text } = page.isHeading ? chosen?.page ?? page.summary : titled(chosen?.result ?? answer.result);
   // Only the heading of the page says that all is well. A ✓ below it could contradict a ✗ there.
-  const header = verdictCard(!pageVerdict && verdict === "good" ? null : verdict,
-    make(pageVerdict ? "h1" : "h2", null, withCode(text)),
+  const header = verdictCard(!page.isHeading && verdict === "good" ? null : verdict,
+    make(page.isHeading ? "h1" : "h2", null, withCode(text)),
     answer.assumed_nodes ? make("p", { class: "soft" }, answer.assumed_nodes) : null,
     answer.after_deploy ? make("p", null, answer.after_deploy) : null);
   header.id = "result";
@@ -93,13 +92,11 @@ function stacksSection(view, select) {
 
 /** The problems of the swarm, with the same text as in the terminal. The findings of other stacks, and the end of a long list, are folded. */
 function problemsSection({ answer, stack }) {
-  const MOST = 5;
   const byOwner = grouped(answer.findings, (it) => stack === null || it.stacks.includes(stack));
   const [cards, others] = [true, false].map((it) => (byOwner.get(it) || []).map(findingCard));
-  const folded = (them, label) => (them.length ? make("details", { class: "folded" }, make("summary", null, label), them) : null);
   const count = cards.length + others.length;
-  return count ? section({ id: "problems", title: count === 1 ? "Problem" : "Problems", hint: stack && "of the whole swarm", isOpen: true }, cards.slice(0, MOST),
-    folded(cards.slice(MOST), plural(cards.length - MOST, "more problem")), folded(others, `${plural(others.length, "finding")} in other stacks`)) : null;
+  return count ? section({ id: "problems", title: count === 1 ? "Problem" : "Problems", hint: stack && "of the whole swarm", isOpen: true },
+    foldedCards(cards, "problem"), folded(others, `${plural(others.length, "finding")} in other stacks`)) : null;
 }
 
 /** One fact about a failure, such as `stays down: db`, with its label in bold. */
@@ -116,7 +113,7 @@ const reportCell = ({ text, verdict, facts, mark }) => make("span", null, make("
  * The table of the terminal, or the tasks and their nodes after the failure `lost`. The notes are about the whole swarm, so a single
  * stack gets only the usual update method.
  */
-function servicesSection({ answer, stack, isLarge, includes, named }, lost) {
+function servicesSection({ answer, stack, isLarge, includes, named, scenarioOf }, lost) {
   const rows = answer.rows.filter(([name]) => includes(name.text));
   if (!rows.length) return null;
   const heads = answer.heads.map((it) => it.toLowerCase());
@@ -126,9 +123,9 @@ function servicesSection({ answer, stack, isLarge, includes, named }, lost) {
   }
   // No update is simulated on the remaining nodes, so those columns are left out.
   function ofFailure() {
-    const hits = new Map(Object.entries(answer.effects[lost.lost].rows));
+    const hits = new Map(Object.entries(scenarioOf(lost).rows));
     const row = ([name, tasks, nodes]) => {
-      const [tasksAfter, nodesAfter] = hits.get(name.text) ?? [tasks, nodes];
+      const [tasksAfter, nodesAfter] = hits.get(name.text) ?? [tasks, answer.finished.services.includes(name.text) ? answer.finished.cell : nodes];
       // Without an inventory, the last column has what a service needs from a node.
       return [named(name.text), ...[tasks, tasksAfter, answer.hides_nodes ? nodes : nodesAfter].map(reportCell)];
     };
@@ -138,15 +135,16 @@ function servicesSection({ answer, stack, isLarge, includes, named }, lost) {
 }
 
 /**
- * Shows the failure `lost`, or none for `null`, in the section of the `services` and in the `nodes`. The `unaffected` sections do not
- * follow a scenario, and say so. Any of them can be `null`.
+ * Shows the failure `lost`, or none for `null`, in the section of the `services` and in the `nodes`. The `others` say that they are about
+ * all nodes, unless they are about the `remaining` ones. Any section can be `null`.
  */
-function showScenario(view, lost, { services, nodes, unaffected }) {
+function showScenario(view, lost, { services, nodes, others, remaining = [] }) {
   services?.lastChild.replaceWith(servicesSection(view, lost).lastChild);
   nodes?.show(lost);
-  for (const { firstChild: summary } of unaffected.filter(Boolean)) {
+  for (const it of others.filter(Boolean)) {
+    const summary = it.firstChild;
     summary.querySelector(".scope")?.remove();
-    if (lost) summary.append(make("span", { class: "scope soft" }, "\u00a0(with all nodes)"));
+    if (lost) summary.append(make("span", { class: "scope soft" }, remaining.includes(it) ? "\u00a0(on the remaining nodes)" : "\u00a0(with all nodes)"));
   }
 }
 
@@ -159,7 +157,7 @@ function loadSection({ answer: { nodes }, stack }) {
 }
 
 /** The main figures of the whole swarm, after the failure `lost` if there is one. Without an inventory, none is known. */
-function tiles({ plan, answer, stack, judgesFailures }, lost) {
+function tiles({ plan, answer, stack, judgesFailures, scenarioOf }, lost) {
   if (stack !== null || answer.hides_nodes) return null;
   const singles = plan.failures.filter((it) => it.kind === "node");
   const critical = answer.single_points;
@@ -167,20 +165,18 @@ function tiles({ plan, answer, stack, judgesFailures }, lost) {
   const { summary } = plan;
   const gone = lost ? plan.quorum.reachable - lost.managers : 0;
   const quorum = lost ? { ...plan.quorum, kept: lost.quorum, reachable: lost.managers, spare: Math.max(0, plan.quorum.spare - gone) } : plan.quorum;
-  const own = new Set(plan.services.filter((it) => it.key !== null).map((it) => it.name));
-  const stopped = (lost?.moves || []).filter((it) => own.has(it.service) && it.outcome !== "moved");
-  const missing = summary.pending + stopped.length;
+  const { wanted, missing } = lost ? scenarioOf(lost).tasks : { wanted: summary.tasks, missing: summary.pending };
   /** `color` is `bad` for a problem that fails the plan, and `doubtful` for a risk. */
   const tile = (value, label, color) => make("div", { class: "card tile" }, make("b", { class: color }, value), make("span", { class: "soft" }, label));
   return make("div", { class: "tiles" },
-    tile(`${summary.tasks - missing} of ${summary.tasks}`, "tasks have a node", (summary.pending > 0 || stopped.some((it) => it.outcome !== "gone")) && "bad"),
+    tile(`${wanted - missing} of ${wanted}`, "tasks have a node", missing > 0 && "bad"),
     critical && singles.length ? tile(critical.count ? `${critical.count} of ${plural(singles.length, "node")}` : "No node",
       [critical.count > 1 ? "are single points of failure" : "is a single point of failure", critical.names && prose(`: ${critical.names}`)], critical.count > 0 && "doubtful") : null,
     judgesFailures && quorum.managers.length && quorum.kept ? tile(plural(quorum.managers.length - gone, "manager"),
       `the quorum tolerates ${quorum.spare ? plural(quorum.spare, "failure") : "no failure"}`, quorum.spare === 0 && "doubtful") : null,
     !plan.assumed_nodes && quorum.managers.length && !quorum.kept ? tile("No quorum", `${quorum.reachable} of ${plural(quorum.managers.length, "manager")} reachable`, "bad") : null,
-    // Updates are only simulated with all nodes, and none starts without a quorum.
-    plan.update.length && !lost && quorum.kept && !answer.findings.some((it) => it.severity === "error") ? tile(`${finishing} of ${plan.update.length}`, "updates can finish", finishing < plan.update.length && "bad") : null);
+    // The updates of a scenario that the reader chooses are not simulated.
+    plan.update.length && (!lost || plan.what_if) && !answer.findings.some((it) => it.severity === "error") ? tile(`${finishing} of ${plan.update.length}`, "updates can finish", finishing < plan.update.length && "bad") : null);
 }
 
 /** The result of every filter on every node, for the tasks that stay pending. Services with the same results share a card. */
@@ -199,7 +195,7 @@ function pendingSection({ plan, isLarge, own, named, FAULT }) {
     const passed = FILTERS.filter((filter) => !shown.includes(filter));
     const row = (reason) => [few(reason.nodes), ...shown.map((filter) => {
       const refusal = reason.refusals.find((refusal) => refusal.filter === filter);
-      if (!refusal) return make("td", { class: "good" }, "passes");
+      if (!refusal) return make("td", { class: "soft" }, "passes");
       return make("td", { class: refusal === reason.refusals[0] ? "first" : null }, make("b", { class: "bad" }, FAULT), " ", withCode(refusal.lacks.join("; ")));
     })];
     return make("div", { class: "card", "data-pending": them.map(({ service }) => service).join(" ") },
@@ -236,6 +232,7 @@ function addressesSection({ plan }) {
 function capacitySection({ plan, own, named }) {
   const rows = own(plan.capacity).map((it) =>
     [named(it.service), it.more === null ? "no limit" : String(it.more), it.limits.length ? withCode(it.limits.map((limit) => limit.what).join("; ")) : null]);
+  if (!hasQuorum(plan)) return section({ id: "room", title: "Capacity", hint: "no quorum" }, card("Without a quorum, no more tasks can be deployed."));
   return rows.length ? section({ id: "room", title: "Capacity", hint: "how many more tasks fit" }, card(table(["service", "more tasks", "limit"], rows))) : null;
 }
 

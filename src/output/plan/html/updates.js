@@ -160,14 +160,17 @@ function buildUpdates({ plan, answer, stack, own, named, shown, FAULT }) {
   const updates = own(plan.update).filter((it) => !answer.one_shots.includes(it.service));
   const stuck = updates.filter((it) => it.duration_ms === null).length;
   const cards = new Map(updates.slice(0, MOST).map((it) => {
+    // The simulation assumes that the tasks work, so nothing is green if they don't.
+    const fails = answer.failing.includes(it.service);
     // A single update has no overview, and a stuck one needs attention.
     const isOpen = updates.length === 1 || it.duration_ms === null;
-    const details = make("details", { class: "card", open: isOpen && "", "data-update": it.service },
+    const details = make("details", { class: `card${it.duration_ms === null || fails ? " never-works" : ""}`, open: isOpen && "", "data-update": it.service },
       make("summary", null, make("b", null, named(it.service)), make("span", { class: "soft" }, ` · ${it.order}, ${plural(it.at_once, "task")} at a time · `),
         make("b", { class: it.min_running === 0 ? "bad" : it.min_running < it.running ? "doubtful" : "good" },
           it.min_running === 0 ? "all tasks stop" : `at least ${it.min_running} of ${it.running} running`), ", ",
         it.requests?.text ? make("b", { class: "doubtful" }, `${it.requests.text}, `) : null,
-        it.duration_ms === null ? make("b", { class: "bad" }, "cannot finish") : `takes about ${time(it.duration_ms)}`),
+        it.duration_ms === null ? make("b", { class: "bad" }, "cannot finish") : `takes about ${time(it.duration_ms)}`,
+        fails && it.duration_ms !== null ? make("b", { class: "doubtful" }, ", once its problems are fixed") : null),
       it.dead_ends.filter((end, at, all) => all.findIndex((other) => other.text === end.text) === at).map((end) =>
         make("p", { class: "ends" }, make("b", { class: end.kind === "overlap" ? "doubtful" : "bad" }, end.kind === "overlap" ? "!" : FAULT), " ", withCode(end.text))));
     let timeline = null;
@@ -184,11 +187,12 @@ function buildUpdates({ plan, answer, stack, own, named, shown, FAULT }) {
   }));
   const { pull_ms, start_ms, stop_ms } = plan.assumptions;
   const hint = stuck ? make("b", { class: "bad" }, `${stuck} cannot finish`) : "when each task is replaced";
+  const withoutQuorum = hasQuorum(plan) ? null : section({ id: "updates", title: "Updates", hint: "no quorum" }, card("Without a quorum, no update can be deployed."));
   return {
     element: updates.length ? section({ id: "updates", title: "Updates", hint }, together(updates.slice(0, MOST), shown),
       [...cards.values()].map((it) => it.details), andMore(updates.length - MOST),
       stack === null && answer.advice.length ? card(answer.advice.map((action) => make("p", null, make("b", null, "Help: "), withCode(action)))) : null,
-      make("p", { class: "legend" }, `Times assume ${time(pull_ms)} to pull an image, ${time(start_ms)} to start and ${time(stop_ms)} to stop a container. Use --assume to adjust them. The order of the tasks is random.`)) : null,
+      make("p", { class: "legend" }, `Times assume ${time(pull_ms)} to pull an image, ${time(start_ms)} to start and ${time(stop_ms)} to stop a container. Use --assume to adjust them. The order of the tasks is random.`)) : withoutQuorum,
     show(service, at) {
       if (!cards.has(service)) return;
       cards.get(service).fill().jump(at);

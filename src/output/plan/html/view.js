@@ -2,7 +2,9 @@
 const HUES = [212, 140, 275, 180, 85, 315, 55, 245, 110];
 
 /** Returns what the sections need to show the plan of a swarm for one `stack`, or for all stacks if that is `null`. */
-function viewOf(plan, answer, stack) {
+function viewOf(whole, answer, stack) {
+  // After `--down` or `--drain`, the updates and the capacities are those of the remaining nodes.
+  const plan = { ...whole, ...answer.room };
   /** With more services than this, long lists start closed. */
   const MANY_SERVICES = 30;
   // The name of a service is that of its stack, an underscore and its key. Both parts can have underscores too.
@@ -30,6 +32,8 @@ function viewOf(plan, answer, stack) {
     own: (items) => items.filter((it) => includes(it.service)),
     /** Like `own`, but also keeps the services that the stack needs, such as its proxy. */
     ownAndNeeded: (items) => items.filter((it) => includes(it.service) || needed.has(it.service)),
+    /** Returns what the terminal says about a failure. */
+    scenarioOf: (failure) => answer.scenarios.by_name[failure.lost],
     /** Whether the page lists stacks instead of their services. */
     isOverview: isLarge && onlyStack === null,
     /** The stack that is shown, or `null` if there are several. */
@@ -42,7 +46,6 @@ function viewOf(plan, answer, stack) {
     judgesFailures: !plan.assumed_nodes && plan.nodes.length > 1,
     /** The sign of what goes wrong in the simulation. It is only a risk if it rests on a guess. */
     FAULT,
-    faultSign: () => make("b", { class: "bad" }, FAULT),
     /** Returns the name of a service, without that of its stack if no other stack is shown. */
     short: (name) => (onlyStack !== null && includes(name) && (writtenNames.get(name) ?? service(name)).key) || shown(name),
     named: (name) => [dot(name), "\u00a0", breakable(shown(name))],

@@ -55,7 +55,7 @@ pub(super) fn write_asked(
     if plan.first_moved_port().is_some() {
         page.line(0, wording::KEEP_ADDRESS)?;
     }
-    if let Some(text) = wording::chance(plan) {
+    if let Some(text) = wording::chance(planned) {
         page.line(0, &text)?;
     }
     write_rebalance_advice(plan, planned.selection, &[failure], page)

@@ -211,6 +211,23 @@ pub(super) fn write(planned: &SwarmPlan, out: &mut dyn WriteColor) -> io::Result
     writeln!(out)
 }
 
+/// The parts of the document that a page takes from the plan for the remaining nodes.
+#[derive(Default, Serialize)]
+pub(super) struct RoomJson<'a> {
+    update: Vec<UpdateJson<'a>>,
+    capacity: Vec<CapacityJson<'a>>,
+}
+
+impl<'a> RoomJson<'a> {
+    pub(super) fn of(planned: &SwarmPlan<'a>) -> Self {
+        let plan = planned.plan;
+        Self {
+            update: plan.updates.iter().map(|it| update::update(planned, it)).collect(),
+            capacity: plan.capacities.iter().map(|it| limits::capacity(plan, it)).collect(),
+        }
+    }
+}
+
 /// A plan inside another document. Its fields are computed only when it is serialized.
 pub(in crate::output) struct PlanJson<'a> {
     pub(in crate::output) plan: &'a Plan<'a>,
@@ -285,6 +302,7 @@ fn plan_fields<'a>(
     verdict: &'a wording::PlanConclusion,
 ) -> PlanFields<'a> {
     let plan = planned.plan;
+    let RoomJson { update, capacity } = RoomJson::of(planned);
     PlanFields {
         schema: SCHEMA,
         version: env!("CARGO_PKG_VERSION"),
@@ -296,7 +314,7 @@ fn plan_fields<'a>(
         pending: plan.pending.iter().map(|it| PendingJson::new(planned, it)).collect(),
         order: order(planned),
         nodes: node::nodes(plan),
-        update: plan.updates.iter().map(|it| update::update(planned, it)).collect(),
+        update,
         jobs: plan.jobs.iter().map(|it| job(plan, it)).collect(),
         assumptions: Assumptions {
             pull_ms: plan.assumptions.pull,
@@ -310,7 +328,7 @@ fn plan_fields<'a>(
         what_if: plan.what_if.as_ref().map(|it| FailureJson::new(plan, it)),
         quorum: limits::quorum(plan),
         addresses: plan.addresses.iter().map(limits::addresses).collect(),
-        capacity: plan.capacities.iter().map(|it| limits::capacity(plan, it)).collect(),
+        capacity,
         breaches: plan.breaches.iter().map(|it| wording::breach(plan, it)).collect(),
     }
 }

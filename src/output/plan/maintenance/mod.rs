@@ -26,7 +26,7 @@ use termcolor::WriteColor;
 use crate::output::plan::maintenance::fallback::SpreadFallback;
 use crate::output::plan::maintenance::step::{ShownMaintenanceStep, set_availability};
 use crate::output::plan::{PlanFormat, wording};
-use crate::output::swarm_report::{Conclusion, SwarmResult, Swarms};
+use crate::output::swarm_report::{Conclusion, SwarmResult, Swarms, VerdictSubject};
 use crate::output::table::ColumnTable;
 use crate::review::simulation::SwarmPlan;
 use crate::review::text::{
@@ -61,10 +61,14 @@ impl MaintenanceReport<'_> {
     }
 
     fn conclusion(&self) -> Conclusion {
-        let results = self.swarms.named().map(|(name, swarm)| {
-            let subject = if self.swarms.needs_names() { name } else { swarm.stack };
+        let results = self.swarms.labelled().map(|(labels, swarm)| {
+            let subject = if self.swarms.needs_names() {
+                VerdictSubject::Stacks(labels.to_vec())
+            } else {
+                VerdictSubject::of_title(swarm.stack, labels.len())
+            };
             let text = swarm.summary.clone();
-            (swarm.status, SwarmResult { subject: Some(subject.to_owned()), text })
+            (swarm.status, SwarmResult { subject: Some(subject), text })
         });
         // Images are unchecked in nearly every run, and that caveat would teach people to skip the others.
         let mut gaps: Gaps = self.swarms.contents().map(|it| &it.gaps).collect();

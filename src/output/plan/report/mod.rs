@@ -15,8 +15,9 @@ mod services;
 mod verdict;
 
 pub(super) use rows::ServiceRow;
-pub(super) use services::{ServiceTable, cells_after, table_after};
-pub(super) use verdict::swarm_result;
+pub(super) use sentences::about_managers_after;
+pub(super) use services::{FINISHED, ServiceTable, cells_after, table_after};
+pub(super) use verdict::{swarm_result, verdict_on_failure};
 
 use std::io;
 
@@ -86,7 +87,9 @@ impl<'a> PlanReport<'a> {
             }
             PlanFormat::Json => self.swarms.write_json(out, json::write),
             PlanFormat::Markdown => markdown::write(&self.summary(format), self.sections, out),
-            PlanFormat::Html => html::write(&self.summary(format), self.origin.as_deref(), out),
+            PlanFormat::Html => {
+                html::write(&self.summary(format), self.sections, self.origin.as_deref(), out)
+            }
         }
     }
 
@@ -100,6 +103,8 @@ impl<'a> PlanReport<'a> {
 
         let findings = self.swarms.findings(self.sections.shows_all_sections(), findings);
 
+        // A page has every section, so its verdict names no option that would show one.
+        let shown = if format == PlanFormat::Html { ShownSections::ALL } else { self.sections };
         let conclusion = Conclusion {
             findings,
             closing: advice.into_iter().flatten().chain(swarms.check_advice()).collect(),
@@ -114,7 +119,7 @@ impl<'a> PlanReport<'a> {
                 .collect(),
             highlights: single_points_of_failure(&swarms),
             status: self.status,
-            verdict: swarms.verdict(verdict::result(&swarms, self.sections)),
+            verdict: swarms.verdict(verdict::result(&swarms, shown)),
         };
 
         swarms.merge_alike(

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::amount::format_memory;
-use swarm_plan_core::plan::Service;
+use swarm_plan_core::plan::{Failure, Service};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::analysis::requests::{RequestPath, can_overlap, stops_all_tasks};
@@ -110,24 +110,10 @@ fn order_of_stacks(planned: &SwarmPlan, services: &ServiceTable) -> Option<Strin
 /// its nodes, and the limits of the simulation.
 pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
     let plan = planned.plan;
-    let mut sentences = Vec::new();
-    // The quorum is only worth discussing if the managers are real, and have a quorum now.
-    if planned.assumed_nodes.is_none() && plan.quorum.is_kept() {
-        if let Some(failure) = &plan.what_if {
-            let leaves_node = failure.nodes.len() < plan.cluster.nodes.len();
-            sentences.extend(wording::quorum_after(&plan.quorum, failure).filter(|_| leaves_node));
-            sentences.extend(possible_election(planned, failure));
-        } else if planned
-            .status_findings
-            .iter()
-            .all(|it| RuleTopic::of(it.rule) != RuleTopic::ManagersTogether)
-        {
-            // Name each zone or host that has so many managers that its failure breaks the quorum.
-            let weak_spots =
-                wording::shared(plan).into_iter().filter(|(breaks_quorum, _)| *breaks_quorum);
-            sentences.extend(weak_spots.map(|(_, text)| sentence(&text)));
-        }
-    }
+    let mut sentences = match &plan.what_if {
+        Some(failure) => about_managers_after(planned, failure),
+        None => weak_spots_of_quorum(planned),
+    };
 
     sentences.extend(wording::after_deploy(plan));
     sentences.extend(wording::resumed(plan));
@@ -153,11 +139,38 @@ pub(super) fn about_swarm(planned: &SwarmPlan) -> Vec<String> {
     sentences
 }
 
-/// Says that the times of a failure are longer if it takes the leader, unless the leader is known.
-fn possible_election(
+/// Whether the quorum is worth discussing: the managers are real, and have a quorum now.
+fn has_known_quorum(planned: &SwarmPlan) -> bool {
+    planned.assumed_nodes.is_none() && planned.plan.quorum.is_kept()
+}
+
+/// Says how many managers a `failure` leaves, and what the loss of their leader costs.
+pub(in crate::output::plan) fn about_managers_after(
     planned: &SwarmPlan,
-    failure: &swarm_plan_core::plan::Failure,
-) -> Option<String> {
+    failure: &Failure,
+) -> Vec<String> {
+    if !has_known_quorum(planned) {
+        return Vec::new();
+    }
+    let plan = planned.plan;
+    let leaves_node = failure.nodes.len() < plan.cluster.nodes.len();
+    let quorum = wording::quorum_after(&plan.quorum, failure).filter(|_| leaves_node);
+    quorum.into_iter().chain(possible_election(planned, failure)).collect()
+}
+
+/// Names each zone or host that has so many managers that its failure breaks the quorum, unless a finding does.
+fn weak_spots_of_quorum(planned: &SwarmPlan) -> Vec<String> {
+    let mut topics = planned.status_findings.iter().map(|it| RuleTopic::of(it.rule));
+    if !has_known_quorum(planned) || topics.any(|it| it == RuleTopic::ManagersTogether) {
+        return Vec::new();
+    }
+    let weak_spots =
+        wording::shared(planned.plan).into_iter().filter(|(breaks_quorum, _)| *breaks_quorum);
+    weak_spots.map(|(_, text)| sentence(&text)).collect()
+}
+
+/// Says that the times of a failure are longer if it takes the leader, unless the leader is known.
+fn possible_election(planned: &SwarmPlan, failure: &Failure) -> Option<String> {
     let loses_manager = failure.managers < planned.plan.quorum.reachable.len();
     let has_times = failure.hits.iter().any(|it| it.back_after.is_some());
     (loses_manager && has_times && planned.plan.cluster.facts.reported.leader.is_none())

@@ -14,6 +14,9 @@ use crate::output::table::{ColumnTable, TableCell};
 use crate::review::forecast::UpdateMethod;
 use crate::review::simulation::SwarmPlan;
 
+/// What a job has in place of its nodes after a failure.
+pub(in crate::output::plan) const FINISHED: &str = "none (finished)";
+
 /// With more services than this in several stacks, a stack without problems shrinks to one row.
 const MANY_SERVICES: usize = 40;
 
@@ -241,6 +244,10 @@ pub(in crate::output::plan) fn cells_after(
     let hit = failure.hit_of(*index);
     let after =
         hit.map_or_else(|| tasks.clone(), |it| task_count_after(service, failure, it, planned));
+
+    if plan.has_finished(service) {
+        return [after, FINISHED.into()];
+    }
 
     let moves = if service.is_rejected(plan.facts) { &[] } else { failure.moves_of(*index) };
     let kept = wording::nodes_of(service, plan.facts)

@@ -1,8 +1,11 @@
 //! The last line of a plan. It gives the worst outcome for the stacks that Docker accepts, and names up to three services.
 
+use std::cmp::Reverse;
+
 use indexmap::IndexSet;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::behavior::stack_labels::StackList;
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
@@ -15,7 +18,7 @@ use crate::output::plan::wording::{
     tasks, verdict,
 };
 use crate::output::plan::{PlanSection, ShownSections};
-use crate::output::swarm_report::{SwarmResult, Swarms};
+use crate::output::swarm_report::{SwarmResult, SwarmSection, Swarms, VerdictSubject};
 use crate::review::forecast::Downtime;
 use crate::review::reported_finding::ReportedFinding;
 use crate::review::simulation::SwarmPlan;
@@ -29,7 +32,25 @@ pub(super) fn result(
     swarms: &Swarms<SwarmSummary>,
     sections: ShownSections,
 ) -> Option<SwarmResult> {
-    let all: Vec<_> = swarms.contents().map(|it| &it.planned).collect();
+    let mut result = main_result(&swarms.map(|it| it.planned))?;
+    // Even a working plan can have a risk worth naming, such as updates that interrupt a service.
+    let plain_success = |SwarmSummary { planned, .. }: &SwarmSummary| {
+        planned.status == DeployStatus::Works && planned.plan.what_if.is_none()
+    };
+    if swarms.contents().all(plain_success) {
+        result.text += &accepted_risk(swarms, sections);
+    }
+    Some(result)
+}
+
+/// Returns the last line of `plan --down` for one swarm, without its symbol.
+pub(in crate::output::plan) fn verdict_on_failure(swarm: SwarmSection<SwarmPlan>) -> String {
+    let swarms = Swarms(vec![swarm]);
+    swarms.verdict(main_result(&swarms))
+}
+
+fn main_result(swarms: &Swarms<SwarmPlan>) -> Option<SwarmResult> {
+    let all: Vec<_> = swarms.contents().collect();
     let all_work = all.iter().all(|it| it.status == DeployStatus::Works);
     let has_rejections = swarms.rejections().next().is_some();
     let asks_about_failure = all.iter().any(|it| it.plan.what_if.is_some());
@@ -38,34 +59,35 @@ pub(super) fn result(
     if all_work && has_rejections && !asks_about_failure {
         return None;
     }
-
-    let mut result = if all_work && all.len() > 1 {
-        SwarmResult {
-            // This branch only has rejections if the user asked about a failure. The swarms are not counted then.
-            subject: (!has_rejections).then(|| format_count(all.len(), swarms.noun())),
-            text: success(&all),
-        }
-    } else {
-        worst_result(swarms)?
-    };
-    // Even a working plan can have a risk worth naming, such as updates that interrupt a service.
-    if all_work && !asks_about_failure {
-        result.text += &accepted_risk(swarms, sections);
+    if !all_work || all.len() < 2 {
+        return worst_result(swarms);
     }
-    Some(result)
+
+    // There are only rejections here if the user asked about a failure. The swarms are not counted then.
+    let count = (!has_rejections).then(|| format_count(all.len(), swarms.noun()));
+    Some(SwarmResult { subject: count.map(VerdictSubject::Count), text: success(&all) })
 }
 
-fn worst_result(swarms: &Swarms<SwarmSummary>) -> Option<SwarmResult> {
-    let results = swarms.named().map(|(name, SwarmSummary { planned, .. })| {
+fn worst_result(swarms: &Swarms<SwarmPlan>) -> Option<SwarmResult> {
+    let results = swarms.contents().map(|planned| {
         let subject = match planned.labels {
-            [_, _, ..] if swarms.needs_names() => Some(name),
+            [_, _, ..] if swarms.needs_names() => {
+                Some(VerdictSubject::Stacks(failing_first(planned)))
+            }
             [_, _, ..] if !planned.rejected.is_empty() => None,
-            _ => Some(planned.title()),
+            labels => Some(VerdictSubject::of_title(planned.title(), labels.len())),
         };
-        let subject = subject.map(str::to_owned);
         (planned.status, SwarmResult { subject, text: swarm_result(planned) })
     });
     SwarmResult::worst(results.collect(), swarms.noun())
+}
+
+/// Returns the labels of the stacks: first those with a finding that fails the deploy, then those with another one.
+fn failing_first(planned: &SwarmPlan) -> Vec<String> {
+    let mut stacks: Vec<_> = planned.labels.iter().zip(planned.findings_by_stack).collect();
+    stacks
+        .sort_by_key(|(_, (_, findings))| Reverse(findings.iter().map(|it| it.fails_deploy).max()));
+    stacks.into_iter().map(|(label, _)| (*label).to_owned()).collect()
 }
 
 /// Names the worst risk that leaves the status alone: data that `check` only mentions at the info level, or else updates
@@ -228,10 +250,10 @@ fn uncertain_start<'a>(planned: &SwarmPlan<'a>, risks: &[&'a ReportedFinding]) -
         .all(|it| it.service.is_none() && rules::definition(it.rule).has(RuleTag::LosesVariable))
     {
         let deploys = risks.iter().flat_map(|it| planned.deploys_with(it));
-        let stacks = Vec::from_iter(deploys.map(|it| planned.labels[it]).collect::<IndexSet<_>>());
+        let stacks = StackList::of(deploys.map(|it| planned.labels[it]));
         return format!(
             "some tasks might not start, because {} will be deployed without some variables",
-            join_abbreviated(&stacks)
+            stacks.for_verdict()
         );
     }
     named_problem(planned, risks[0], risks, |services| match services {

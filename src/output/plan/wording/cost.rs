@@ -25,7 +25,7 @@ const GENERIC_NAMES: [&str; 6] = ["app", "api", "web", "db", "database", "server
 /// Words the failures of one swarm. Services are indexes into those of its plan.
 pub(in crate::output::plan) struct FailureCosts<'a> {
     planned: SwarmPlan<'a>,
-    dependents: Dependents<'a>,
+    pub(in crate::output::plan) dependents: Dependents<'a>,
     route_count: usize,
     /// The shortest clear name of each service.
     names: Vec<&'a str>,
@@ -116,7 +116,7 @@ impl<'a> FailureCosts<'a> {
 
     /// Returns the services that call a disrupted one, and are not disrupted themselves. The members of a cluster call
     /// each other, but not as clients.
-    fn other_callers(&self, lost: &FailureText) -> Vec<usize> {
+    pub(in crate::output::plan) fn other_callers(&self, lost: &FailureText) -> Vec<usize> {
         let disrupted = lost.disrupted();
         let SwarmPlan { plan, failures, connections, .. } = self.planned;
         let mut callers = BTreeSet::new();
@@ -152,9 +152,14 @@ impl<'a> FailureCosts<'a> {
         lines.collect()
     }
 
-    fn affected_routes(&self, lost: &FailureText) -> Option<String> {
+    /// Returns the addresses of the routes that lead to a disrupted service, or through it.
+    pub(in crate::output::plan) fn routes_to_disrupted(&self, lost: &FailureText) -> Vec<String> {
         let names = lost.disrupted().into_iter().map(|it| self.planned.plan.services[it].name);
-        let routes = self.dependents.routes_to(&names.collect::<Vec<_>>());
+        self.dependents.routes_to(&names.collect::<Vec<_>>())
+    }
+
+    fn affected_routes(&self, lost: &FailureText) -> Option<String> {
+        let routes = self.routes_to_disrupted(lost);
         match routes.len() {
             0 => None,
             1..=MAX_ROUTES => Some(format!("routes affected: {}", routes.join(", "))),

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use swarm_plan_core::plan::Failure;
-use swarm_plan_core::plan::failure_effect::{FailureEffect, Outage};
+use swarm_plan_core::plan::failure_effect::{FailureEffect, GuessedPlacement, Outage};
+use swarm_plan_core::plan::{Failure, Hit};
 use swarm_plan_core::plural::plural;
+use swarm_plan_lint::rules::advice::dependents::Dependents;
 
 use crate::output::plan::wording;
 use crate::review::simulation::SwarmPlan;
@@ -48,7 +49,7 @@ impl<'a> FailureText<'a> {
     }
 
     /// Returns the services whose clients notice the failure, because all tasks stop or one gets an empty volume.
-    pub(super) fn disrupted(&self) -> BTreeSet<usize> {
+    pub(in crate::output::plan) fn disrupted(&self) -> BTreeSet<usize> {
         let stops =
             |service: &usize| self.failure.hit_of(*service).is_some_and(|it| it.at_once == 0);
         let stopped = self.effect.outages.keys().copied().filter(stops);
@@ -104,48 +105,72 @@ impl<'a> FailureText<'a> {
 
     /// Describes each service that is on the lost nodes, and then each that might be.
     pub(in crate::output::plan) fn services(&self) -> Vec<ServiceEffect<'a>> {
+        let dependents = self.planned.dependents();
+        let hit = self.failure.hits.iter().map(|it| self.hit_service(it, &dependents));
+        let possible = self.effect.possible.iter();
+        hit.chain(possible.map(|(service, guessed)| self.possible_service(*service, guessed)))
+            .collect()
+    }
+
+    /// Describes a service that is on the lost nodes.
+    pub(in crate::output::plan) fn hit_service(
+        &self,
+        hit: &Hit,
+        dependents: &Dependents,
+    ) -> ServiceEffect<'a> {
         let Self { planned, failure, .. } = self;
         let plan = planned.plan;
-        let dependents = planned.dependents();
-
-        let mut services = Vec::new();
-        for hit in &failure.hits {
-            let moves = failure.moves_of(hit.service);
-            let assumption = planned.failures.guessed(hit.service).zip(moves.first());
-            let sentences = [
-                assumption.map(|(_, task)| {
-                    format!("This assumes that it runs on {}.", plan.node(task.from))
-                }),
-                wording::dead_address(plan, moves).or_else(|| self.closed_ports(hit.service)),
-                wording::affected(plan, hit, &dependents),
-                wording::new_nodes(plan, moves),
-            ];
-            services.push(ServiceEffect {
-                name: plan.shown_name(hit.service),
-                text: wording::hit(plan, failure, hit),
-                sentences: sentences.into_iter().flatten().collect(),
-            });
+        let moves = failure.moves_of(hit.service);
+        let assumption = planned.failures.guessed(hit.service).zip(moves.first());
+        let sentences = [
+            assumption
+                .map(|(_, task)| format!("This assumes that it runs on {}.", plan.node(task.from))),
+            wording::dead_address(plan, moves).or_else(|| self.closed_ports(hit.service)),
+            wording::affected(plan, hit, dependents),
+            wording::new_nodes(plan, moves),
+        ];
+        ServiceEffect {
+            name: plan.shown_name(hit.service),
+            text: wording::hit(plan, failure, hit),
+            sentences: sentences.into_iter().flatten().collect(),
         }
+    }
 
-        let nodes = join_abbreviated_with_or(
-            &failure.nodes.iter().map(|it| plan.node(*it)).collect::<Vec<_>>(),
-        );
-        for (service, guessed) in &self.effect.possible {
-            let result = if guessed.stays_down || !failure.has_quorum {
-                "stay down"
-            } else if guessed.has_data {
-                "move without its data"
-            } else {
-                "be down until Swarm replaces it"
-            };
-            let text = format!("might run on {nodes}, and would then {result}");
-            services.push(ServiceEffect {
-                name: plan.shown_name(*service),
-                text,
-                sentences: Vec::new(),
-            });
+    /// Describes a service that the plan has elsewhere, but that might be on the lost nodes.
+    pub(in crate::output::plan) fn possible_service(
+        &self,
+        service: usize,
+        guessed: &GuessedPlacement,
+    ) -> ServiceEffect<'a> {
+        let plan = self.planned.plan;
+        let nodes: Vec<_> = self.failure.nodes.iter().map(|it| plan.node(*it)).collect();
+        let result = if guessed.stays_down || !self.failure.has_quorum {
+            "stay down"
+        } else if guessed.has_data {
+            "move without its data"
+        } else {
+            "be down until Swarm replaces it"
+        };
+        ServiceEffect {
+            name: plan.shown_name(service),
+            text: format!(
+                "might run on {}, and would then {result}",
+                join_abbreviated_with_or(&nodes)
+            ),
+            sentences: Vec::new(),
         }
-        services
+    }
+
+    /// Names the published ports of a service that has no task for some time, unless they move to another address.
+    pub(in crate::output::plan) fn silent_ports(&self, hit: &Hit) -> Option<String> {
+        let plan = self.planned.plan;
+        let published =
+            plan.services[hit.service].spec.endpoint_spec.iter().flat_map(|it| &it.ports);
+        let silent =
+            published.filter(|it| it.published_port > 0 && (it.is_ingress() || hit.after == 0));
+        let ports: BTreeSet<_> = silent.map(|it| it.published_port).collect();
+        (hit.at_once == 0 && !ports.is_empty())
+            .then(|| format!("While it is down, {} will not answer.", port_list(&ports)))
     }
 
     /// Says which ports of a service close with the lost nodes, if it keeps running on others.

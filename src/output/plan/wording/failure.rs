@@ -9,6 +9,7 @@ use swarm_plan_lint::rules::advice::dependents::Dependents;
 
 use crate::output::plan::wording::changed;
 use crate::output::plan::wording::loss::reason;
+use crate::review::simulation::SwarmPlan;
 use crate::review::text::{join_abbreviated, join_abbreviated_with_or, join_with_and};
 
 /// Returns a short label for a failure, such as `w1`, `zone a` or `m1 + m2`.
@@ -102,8 +103,9 @@ pub(in crate::output::plan) fn after_deploy(plan: &Plan) -> Option<String> {
 
 /// Names the services that `--down` or `--drain` can leave pending, if that depends on Swarm's
 /// random order.
-pub(in crate::output::plan) fn chance(plan: &Plan) -> Option<String> {
-    let names: Vec<&str> = plan.left_to_chance().iter().map(|it| plan.shown_name(*it)).collect();
+pub(in crate::output::plan) fn chance(planned: &SwarmPlan) -> Option<String> {
+    let names: Vec<&str> =
+        planned.left_to_chance.iter().map(|it| planned.plan.shown_name(*it)).collect();
     let result = match names.as_slice() {
         [] => return None,
         [name] => format!("it varies how many tasks of {name} are left pending"),

@@ -23,7 +23,7 @@ mod why;
 
 pub(super) use address::{KEEP_ADDRESS, dead_address};
 pub(super) use cost::{FailureCosts, MAX_LISTED, stack_of};
-pub(super) use effect::FailureText;
+pub(super) use effect::{FailureText, ServiceEffect};
 pub(super) use failure::{affected, after_deploy, breach, chance, hit, limit, lost, lost_short};
 pub(super) use holder::holders;
 pub(super) use lack::{lack, lacks, needs};

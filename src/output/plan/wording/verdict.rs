@@ -4,6 +4,7 @@ use swarm_plan_core::plan::{Cause, Change, Down, Failure, Plan, Problem, Service
 use swarm_plan_core::plural::{format_count, plural};
 use swarm_plan_lint::analysis::gaps::GapKind;
 use swarm_plan_lint::analysis::outcome::DeployStatus;
+use swarm_plan_lint::behavior::stack_labels::StackList;
 use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::assumption::Assumption;
@@ -48,7 +49,7 @@ impl Phrase {
     /// Returns `text`, which has what [`success`] says about the plan.
     pub(in crate::output::plan) fn with_success(text: String, planned: &SwarmPlan) -> Self {
         let recovers = planned.plan.what_if.as_ref().is_some_and(Failure::is_survived);
-        Self { text, has_answer: recovers && !planned.recovery_varies }
+        Self { text, has_answer: recovers && !planned.recovery_varies() }
     }
 }
 
@@ -135,7 +136,7 @@ pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cau
 
     // The tasks survive `--down` or `--drain` in the simulated order, but not in every order that Swarm might choose.
     // If the simulated order loses tasks too, the plan has that problem already.
-    if planned.recovery_varies
+    if planned.recovery_varies()
         && let Some(failure) = &plan.what_if
         && failure.is_survived()
     {
@@ -146,7 +147,7 @@ pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cau
     }
 
     if !planned.rejected.is_empty() {
-        let stacks = join_abbreviated(planned.rejected);
+        let stacks = StackList::of(planned.rejected).for_verdict();
         clauses.push((
             Cause::Refused,
             format!("the plan leaves out {stacks}, which Docker will reject").into(),
@@ -294,7 +295,7 @@ pub(in crate::output::plan) fn answer(planned: &SwarmPlan) -> Option<String> {
     let failure = planned.plan.what_if.as_ref()?;
     Some(if !failure.is_survived() {
         FailureText::new(planned, failure).lasting_damage()
-    } else if planned.recovery_varies {
+    } else if planned.recovery_varies() {
         recovery_by_chance(planned.plan, failure)
     } else {
         recovery(planned, failure)
@@ -313,7 +314,7 @@ fn recovery(planned: &SwarmPlan, failure: &Failure) -> String {
         planned.failures.possible_losses(plan).into_iter().map(|it| plan.shown_name(it)).collect();
     let effect = planned.failures.effect(plan, failure);
     let scope = if effect.stops_unrelated {
-        format!(" of {}", join_abbreviated(planned.labels))
+        format!(" of {}", StackList::of(planned.labels).for_verdict())
     } else {
         String::new()
     };

@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashMap;
 use swarm_plan_lint::rules::framework::duplicates::{CopyKeys, first_holders};
-use swarm_plan_lint::rules::framework::finding::{FindingOrigin, Listing};
+use swarm_plan_lint::rules::framework::finding::{FindingOrigin, InventoryNote, Listing};
 
 use crate::deploy::report::{StackReport, shared_ignores};
 
@@ -53,8 +53,9 @@ pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)>
 
         if group.len() > 1 {
             let copies = group.iter().map(|it| &stacks[it.stack].findings[it.finding]);
-            let helps: Vec<_> = copies.map(|it| it.typed_help().clone()).collect();
-            stacks[position.stack].findings[position.finding].cover_swarms_of(&helps);
+            let helps: Vec<_> = copies.clone().map(|it| it.typed_help().clone()).collect();
+            let inventories = InventoryNote::joined(copies.filter_map(|it| it.inventory_note()));
+            stacks[position.stack].findings[position.finding].cover_swarms_of(&helps, inventories);
         }
 
         let listing = &mut stacks[position.stack].findings[position.finding].stage.listing;

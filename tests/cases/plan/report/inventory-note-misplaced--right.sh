@@ -5,4 +5,4 @@ for name in shop blog; do
     printf 'services:\n  web:\n    image: example/%s:1.4\n    ports: [{target: 80, published: 80, mode: host}]\n' "$name" | put "$name.yml"
     echo "docker stack deploy -c $name.yml $name" >> deploy.sh
 done
-run check; exits 1; says 'according to nodes.yml'; lacks 'will reject'
+run check -v; exits 1; says 'according to nodes.yml'; lacks 'will reject'

@@ -3,10 +3,10 @@
 use swarm_plan_core::plural::NAMED;
 use swarm_plan_core::source::Sources;
 
-use crate::behavior::stack_labels::join_labels;
+use crate::behavior::stack_labels::StackList;
 use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::duplicates::{CopyKeys, InFile};
-use crate::rules::framework::finding::{Finding, FindingCause, Help};
+use crate::rules::framework::finding::{Finding, FindingCause, Help, InventoryNote};
 
 /// How the report of a repository lists a finding.
 ///
@@ -31,10 +31,13 @@ pub struct Listing {
 }
 
 impl Finding {
-    /// Returns the list of the stacks that have it, if other stacks use its file without having it.
+    /// Returns the list of the stacks that have it, if other stacks use its file without having it, or if Docker rejects
+    /// more of them than the verdict names.
     #[doc(hidden)]
     pub fn only_in(&self) -> Option<String> {
-        self.stage.listing.is_partial.then(|| join_labels(&self.stage.listing.labels, NAMED))
+        let Listing { labels, is_partial, .. } = &self.stage.listing;
+        let exceeds_verdict = labels.len() > NAMED && self.is_rejection();
+        (*is_partial || exceeds_verdict).then(|| StackList::of(labels).in_full())
     }
 
     /// Adds a note with that list.
@@ -46,12 +49,14 @@ impl Finding {
         self
     }
 
-    /// Makes its help cover the swarms of its `copies` too, given by their helps.
+    /// Makes its help and its note about the inventory cover the swarms of its copies too, given by their `helps` and
+    /// their `inventories`.
     #[doc(hidden)]
-    pub fn cover_swarms_of(&mut self, copies: &[Help]) {
+    pub fn cover_swarms_of(&mut self, helps: &[Help], inventories: Option<InventoryNote>) {
         for help in self.helps_mut() {
-            help.add_commands_for_swarms_of(copies);
+            help.add_commands_for_swarms_of(helps);
         }
+        self.set_inventory_note(inventories);
     }
 
     /// Lists it for the one stack with this label.

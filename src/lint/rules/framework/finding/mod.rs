@@ -14,6 +14,7 @@
 
 mod cause;
 mod fact;
+mod inventory_note;
 mod listing;
 mod password;
 mod stage;
@@ -23,6 +24,7 @@ pub use crate::behavior::help::{CostRole, Help, HelpAlternative, with_clause};
 pub use cause::FindingCause;
 pub(crate) use fact::FindingFact;
 pub use fact::{DataDestination, FirstStartVariable, LeftData, PartialRelease};
+pub use inventory_note::InventoryNote;
 pub use listing::Listing;
 pub use password::{ExposedPassword, PassedSecret, PasswordKind, PasswordStrength};
 pub use stage::{Decided, Stage, Stated};

@@ -8,7 +8,7 @@ use swarm_plan_core::source::Span;
 
 use crate::masking::mask::Mask;
 use crate::rules::framework::diagnostic::{Fix, Label, docker_note};
-use crate::rules::framework::finding::{Finding, FindingCause, Help};
+use crate::rules::framework::finding::{Finding, FindingCause, Help, InventoryNote};
 
 /// A note of a finding.
 #[derive(Clone, Debug)]
@@ -24,6 +24,10 @@ pub enum NoteRole {
     Background,
     /// A fact that every report needs, such as an assumption.
     Essential,
+    /// The essential note that Docker will only reject the deploy if the previous version is deployed.
+    RejectedIfDeployed,
+    /// The text of an [`InventoryNote`], which a report for people prints once.
+    Inventory,
     /// A caveat of the help, which every report needs too.
     Caveat,
     /// A quotation of the error that Docker will print.
@@ -35,7 +39,7 @@ pub enum NoteRole {
 impl NoteRole {
     /// Whether every report shows such a note.
     pub(crate) fn is_essential(self) -> bool {
-        matches!(self, Self::Essential | Self::Caveat)
+        matches!(self, Self::Essential | Self::RejectedIfDeployed | Self::Caveat)
     }
 }
 
@@ -50,6 +54,7 @@ pub(super) struct FindingTexts {
     own_notes: Vec<(NoteRole, String)>,
     /// How many of `own_notes` come before the caveats of the help.
     notes_before_caveats: usize,
+    inventory_note: Option<Box<InventoryNote>>,
 }
 
 impl<S> Finding<S> {
@@ -126,6 +131,7 @@ impl<S> Finding<S> {
     /// Removes its help and its notes.
     pub(crate) fn clear_help_and_notes(&mut self) {
         self.texts.own_notes = Vec::new();
+        self.texts.inventory_note = None;
         self.help(Help::default());
     }
 
@@ -177,6 +183,17 @@ impl<S> Finding<S> {
         self.texts.own_notes.push((role, text));
     }
 
+    /// Sets the note about the inventories that it rests on.
+    pub(crate) fn set_inventory_note(&mut self, note: Option<InventoryNote>) {
+        self.texts.inventory_note = note.map(Box::new);
+    }
+
+    /// Returns the note about the inventories that it rests on.
+    #[doc(hidden)]
+    pub fn inventory_note(&self) -> Option<&InventoryNote> {
+        self.texts.inventory_note.as_deref()
+    }
+
     /// Returns the notes with their roles, including the caveats and the general steps of the help.
     #[doc(hidden)]
     pub fn notes(&self) -> impl Iterator<Item = Note<'_>> {
@@ -188,7 +205,10 @@ impl<S> Finding<S> {
         let own =
             self.texts.own_notes.iter().map(|(role, text)| Note { text: text.into(), role: *role });
         let before = self.texts.notes_before_caveats;
-        own.clone().take(before).chain(of_help).chain(own.skip(before))
+        let inventory = self.inventory_note().into_iter();
+        let inventory =
+            inventory.map(|it| Note { text: it.to_string().into(), role: NoteRole::Inventory });
+        own.clone().take(before).chain(of_help).chain(own.skip(before)).chain(inventory)
     }
 
     /// Returns the notes that every report shows.
@@ -221,6 +241,7 @@ impl Finding {
         [&mut self.message]
             .into_iter()
             .chain(notes)
+            .chain(self.texts.inventory_note.iter_mut().flat_map(|it| it.texts_mut()))
             .chain(labels)
             .chain(helps.flat_map(Help::texts_mut))
             .chain(&mut self.stage.effects)

@@ -25,4 +25,6 @@ pub enum RuleTag {
     CanStopGlobalService,
     /// Some findings have `FindingFact::TasksWillNotStart`, so `plan` runs the rule.
     CanKeepTasksFromStarting,
+    /// The findings name a node, a label or an object that the inventory lacks, so a report says how to update that file.
+    NamesMissingItem,
 }
