@@ -722,6 +722,23 @@ const tests = {
     await there.done();
   },
 
+  async "a failing scenario replaces the verdict of several swarms"() {
+    const cwd = mkdtempSync(join(work, "environments-"));
+    writeFileSync(join(cwd, "stack.yml"), "services: {db: {image: 'db:1', deploy: {placement: {constraints: [node.hostname == w1]}}}}\n");
+    for (const name of ["staging", "production"]) {
+      writeFileSync(join(cwd, `nodes.${name}.yml`), `nodes: {${name}1: {role: manager}, w1: {}, w2: {}}\n`);
+      writeFileSync(join(cwd, `deploy-${name}.sh`), `docker --context ${name} stack deploy -c stack.yml shop\n`);
+    }
+    const plan = (...options) => spawnSync(program, ["plan", ...options], { cwd, encoding: "utf8" }).stdout;
+    assert.match(plan("--down", "w2"), /✓ 2 swarms: all tasks will recover if w2 fails\s*$/);
+    const { page, done } = await open("environments", plan("--format", "html"));
+    for (const [node, heading] of [["w1", /✗.*shop_db will stay down/s], ["w2", /✓.*2 swarms/s]]) {
+      await page.locator(`[data-node="${node}"]`).click();
+      assert.match(await page.locator("#verdict").innerText(), heading);
+    }
+    await done();
+  },
+
   async "no card has a tick under a cross"() {
     const cwd = mkdtempSync(join(work, "signs-"));
     writeFileSync(join(cwd, "nodes.yml"), "nodes: {m1: {role: manager}, w1: {}}\n");

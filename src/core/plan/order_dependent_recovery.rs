@@ -29,10 +29,12 @@ impl Plan<'_> {
         self.what_if.as_ref().map_or_default(|it| self.left_to_chance_after(it, MAX_WORK))
     }
 
-    /// Returns the same for each of [`Plan::failures`]. They share the work, so a large swarm gets fewer samples, or none.
+    /// Returns the same for each of [`Plan::failures`]. Those in which services compete share the work, so a large and
+    /// full swarm gets fewer samples, or none.
     #[doc(hidden)]
     pub fn left_to_chance_by_failure(&self) -> Vec<Vec<usize>> {
-        let work = MAX_WORK / self.failures.len().max(1);
+        let contested = self.failures.iter().filter(|it| self.can_order_matter(it, &displaced(it)));
+        let work = MAX_WORK / contested.count().max(1);
         if work / budget::size(self.cluster, &self.services).max(1) < LEAST_ORDERS {
             return vec![Vec::new(); self.failures.len()];
         }
@@ -40,10 +42,7 @@ impl Plan<'_> {
     }
 
     fn left_to_chance_after(&self, failure: &Failure, max_work: usize) -> Vec<usize> {
-        let competing: BTreeSet<usize> = (failure.moves.iter())
-            .filter(|it| matches!(it.outcome, Outcome::To(_) | Outcome::Pending(..)))
-            .map(|it| it.service)
-            .collect();
+        let competing = displaced(failure);
         if !self.can_order_matter(failure, &competing) {
             return Vec::new();
         }
@@ -113,6 +112,13 @@ impl Plan<'_> {
         };
         !rivals.iter().all(always_fits)
     }
+}
+
+/// Returns the services that need a new node after a `failure`.
+fn displaced(failure: &Failure) -> BTreeSet<usize> {
+    let moves = failure.moves.iter();
+    let homeless = moves.filter(|it| matches!(it.outcome, Outcome::To(_) | Outcome::Pending(..)));
+    homeless.map(|it| it.service).collect()
 }
 
 /// Widens the range of each of `services` to include how many of its `successors` have a node.

@@ -70,8 +70,11 @@ function showPlan(main, plan, answer, gaps, state, signal, page) {
   }
   function showHeadings() {
     main.querySelector("#result").replaceWith(headline(whole, lost, page));
-    // The verdict of several swarms stays, because a scenario says nothing about the others.
-    if (page.isOnlySwarm) main.querySelector("#verdict")?.replaceWith(pageVerdict(headingsOf(whole, lost)?.page ?? page.summary));
+    // A scenario says nothing about other swarms, so it replaces their verdict only with a worse one.
+    const ofScenario = headingsOf(whole, lost)?.page;
+    const rank = (it) => ["good", "doubtful", "bad"].indexOf(it.verdict);
+    const isShown = ofScenario && (page.isOnlySwarm || rank(ofScenario) > rank(page.summary));
+    main.querySelector("#verdict")?.replaceWith(pageVerdict(isShown ? ofScenario : page.summary));
   }
   function select(name) {
     stack = name;

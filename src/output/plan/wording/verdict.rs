@@ -1,5 +1,6 @@
 //! The headline of a plan, and the notes on what it does not cover.
 
+use indexmap::IndexSet;
 use swarm_plan_core::plan::{Cause, Change, Down, Failure, Plan, Problem, Service};
 use swarm_plan_core::plural::{format_count, plural};
 use swarm_plan_lint::analysis::gaps::GapKind;
@@ -260,10 +261,10 @@ pub(in crate::output::plan) fn might_stop_tasks(finding: &ReportedFinding) -> bo
 /// that question.
 pub(in crate::output::plan) fn success(swarms: &[&SwarmPlan]) -> String {
     let plans = || swarms.iter().map(|it| it.plan);
-    let answers: Vec<_> =
+    let answers: IndexSet<_> =
         swarms.iter().filter_map(|it| Some(recovery(it, it.plan.what_if.as_ref()?))).collect();
     if !answers.is_empty() {
-        return answers.join("; ");
+        return Vec::from_iter(answers).join("; ");
     }
     if swarms.iter().any(|it| it.hides_nodes()) {
         return updatable(swarms);
