@@ -67,7 +67,7 @@ impl SearchedRepository {
 
     /// Opens the commit `id`, if it exists.
     pub(super) fn open(&self, id: &str) -> Option<Arc<OpenCommit>> {
-        self.commits.get(id, || self.head.other_commit(id))
+        self.commits.get(id, || Some(self.head.other_commit(id)?.with_listing_from(&self.head)))
     }
 
     /// Reads a stack as a `commit` deploys it, with its own scripts, variables and settings. `similar` is another

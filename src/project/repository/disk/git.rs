@@ -198,8 +198,18 @@ pub(super) fn command(root: &Path) -> Command {
 
 /// Returns the output of a Git command without its last line break, or `None` if the command fails.
 pub fn answer(root: &Path, args: &[&str]) -> Option<String> {
-    let output =
-        git_process::output(command(root).args(args)).ok().filter(|it| it.status.success())?;
+    answer_of(command(root).args(args))
+}
+
+/// Like [`answer`], for a command that would load the whole index without needing it.
+pub(super) fn answer_without_index(root: &Path, args: &[&str]) -> Option<String> {
+    // Git takes a missing index for an empty one.
+    let missing = folder(root).map(|it| ("GIT_INDEX_FILE", it.join("swarm-plan-no-index")));
+    answer_of(command(root).envs(missing).args(args))
+}
+
+fn answer_of(git: &mut Command) -> Option<String> {
+    let output = git_process::output(git).ok().filter(|it| it.status.success())?;
     Some(String::from_utf8_lossy(&output.stdout).trim_end_matches('\n').to_owned())
 }
 

@@ -6,58 +6,105 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 use indexmap::IndexMap;
-use rustc_hash::FxBuildHasher;
+use indexmap::map::Slice;
+use rustc_hash::{FxBuildHasher, FxHashMap};
 use swarm_plan_core::source::Files;
 
 use crate::repository::disk::{git, git_process, is_yaml};
 
 /// The entries of a tree, by their paths from the root. Names that are not UTF-8 are left out.
 ///
-/// Reading a file looks its path up several times, so the entries are hashed as well as sorted. The listing of an earlier
-/// commit starts as a copy of a later one, and shares its strings.
-#[derive(Clone, Debug, Default)]
-pub(super) struct TreeListing(IndexMap<Arc<str>, TreeEntry, FxBuildHasher>);
+/// Commits differ in few of their files. So the listings that are derived from one share its entries, and each only
+/// stores its differences.
+#[derive(Debug)]
+pub(super) struct TreeListing {
+    shared: Arc<Layer>,
+    /// What this tree has instead of the `shared` entries.
+    edits: Layer,
+}
 
 impl TreeListing {
     pub(super) fn get(&self, path: &str) -> Option<&TreeEntry> {
-        self.0.get(path)
+        self.edits.entries.get(path).or_else(|| self.shared.entries.get(path))?.as_ref()
     }
 
     /// Returns the entries whose paths start with `prefix`, sorted.
     pub(super) fn starting_with(&self, prefix: &str) -> impl Iterator<Item = (&str, &TreeEntry)> {
-        let first = self.0.partition_point(|path, _| **path < *prefix);
-        let later = self.0[first..].iter().map(|(path, entry)| (&**path, entry));
-        later.take_while(move |(path, _)| path.starts_with(prefix))
+        let mut shared = self.shared.starting_with(prefix).iter().peekable();
+        let mut edits = self.edits.starting_with(prefix).iter().peekable();
+        let merged = std::iter::from_fn(move || {
+            let Some(&(edited, _)) = edits.peek() else { return shared.next() };
+            shared.next_if(|(path, _)| *path < edited).or_else(|| {
+                shared.next_if(|(path, _)| *path == edited);
+                edits.next()
+            })
+        });
+        merged.filter_map(|(path, entry)| Some((&**path, entry.as_ref()?)))
     }
 
     /// Returns all entries, sorted by path.
     pub(super) fn all(&self) -> impl Iterator<Item = (&str, &TreeEntry)> {
-        self.0.iter().map(|(path, entry)| (&**path, entry))
+        self.starting_with("")
+    }
+
+    /// Returns the last listed path that equals `path` if letter case is ignored.
+    pub(super) fn in_any_case(&self, path: &str) -> Option<&str> {
+        let folded = path.to_lowercase();
+        let spellings = self.shared.spellings(&folded).iter().chain(self.edits.spellings(&folded));
+        spellings.map(|it| &**it).filter(|it| self.get(it).is_some()).max()
     }
 
     /// Returns the listing after some `edits`, each of which gives a path its new entry, or none.
     pub(super) fn edited(&self, edits: &BTreeMap<&str, Option<&TreeEntry>>) -> Self {
-        let mut entries = self.0.clone();
-        for (path, entry) in edits {
-            match entry {
-                Some(entry) => entries.insert((*path).into(), (*entry).clone()),
-                None => entries.swap_remove(*path),
-            };
-        }
-        Self::sorted(entries)
-    }
-
-    fn sorted(mut entries: IndexMap<Arc<str>, TreeEntry, FxBuildHasher>) -> Self {
-        if !entries.keys().is_sorted() {
-            entries.sort_keys();
-        }
-        Self(entries)
+        let mut entries = self.edits.entries.clone();
+        entries.extend(edits.iter().map(|(path, entry)| (Arc::from(*path), entry.cloned())));
+        Self { shared: Arc::clone(&self.shared), edits: Layer::new(entries) }
     }
 }
 
 impl<P: Into<Arc<str>>> FromIterator<(P, TreeEntry)> for TreeListing {
     fn from_iter<I: IntoIterator<Item = (P, TreeEntry)>>(entries: I) -> Self {
-        Self::sorted(entries.into_iter().map(|(path, entry)| (path.into(), entry)).collect())
+        let entries = entries.into_iter().map(|(path, entry)| (path.into(), Some(entry)));
+        Self { shared: Arc::new(Layer::new(entries.collect())), edits: Layer::default() }
+    }
+}
+
+/// Paths with their entries. `None` stands for a removed one.
+type Entries = IndexMap<Arc<str>, Option<TreeEntry>, FxBuildHasher>;
+
+/// A part of a [`TreeListing`].
+#[derive(Debug, Default)]
+struct Layer {
+    /// Reading a file looks its path up several times, so these are hashed as well as sorted.
+    entries: Entries,
+    /// The paths by their forms in lower case, collected on first use.
+    by_folded_path: OnceLock<FxHashMap<String, Vec<Arc<str>>>>,
+}
+
+impl Layer {
+    fn new(mut entries: Entries) -> Self {
+        if !entries.keys().is_sorted() {
+            entries.sort_keys();
+        }
+        Self { entries, by_folded_path: OnceLock::new() }
+    }
+
+    fn starting_with(&self, prefix: &str) -> &Slice<Arc<str>, Option<TreeEntry>> {
+        let later = &self.entries[self.entries.partition_point(|path, _| **path < *prefix)..];
+        &later[..later.partition_point(|path, _| path.starts_with(prefix))]
+    }
+
+    /// Returns the paths that become `folded` in lower case.
+    fn spellings(&self, folded: &str) -> &[Arc<str>] {
+        let paths = self.by_folded_path.get_or_init(|| {
+            let mut paths = FxHashMap::<_, Vec<_>>::default();
+            for path in self.entries.keys() {
+                let spellings = paths.entry(path.to_lowercase());
+                spellings.or_insert_with(|| Vec::with_capacity(1)).push(Arc::clone(path));
+            }
+            paths
+        });
+        paths.get(folded).map_or(&[], Vec::as_slice)
     }
 }
 
@@ -157,7 +204,12 @@ enum Renames {
 fn compare(root: &Path, command: &[impl AsRef<str>], options: &[&str]) -> Option<String> {
     let mut args: Vec<_> = command.iter().map(AsRef::as_ref).collect();
     args.extend(["-r", "-z", "--ignore-submodules=none"].iter().chain(options).chain(&["--"]));
-    git::answer(root, &args)
+    // Between two commits, the index only supplies attributes, which matter to the search for renames.
+    if args.starts_with(&["diff-tree"]) && options.contains(&"--no-renames") {
+        git::answer_without_index(root, &args)
+    } else {
+        git::answer(root, &args)
+    }
 }
 
 /// Asks Git for the renamed files. Returns an empty map if Git fails, which can happen in a partial clone that lacks
@@ -312,6 +364,28 @@ mod tests {
         let entries: Vec<_> = earlier.all().map(|(path, it)| (path, &*it.hash)).collect();
         assert_eq!(entries, [("conf", "c1"), ("kept", "k1"), ("z", "z1")]);
         assert!(undo(&later, &[Arc::default()]).is_none(), "a failed comparison derives nothing");
+    }
+
+    #[test]
+    fn edits_replace_the_shared_entries_in_every_lookup() {
+        let files = listing(&[("A", "1"), ("a", "1"), ("web/a", "1"), ("web/c", "1"), ("z", "1")]);
+        let new = TreeEntry::new("100644", "2");
+        let new = new.as_ref();
+        let first = files.edited(&[("a", None), ("web/B", new), ("z", None)].into());
+        let second = first.edited(&[("web/c", new), ("z", new)].into());
+
+        let entries: Vec<_> = second.all().map(|(path, it)| (path, &*it.hash)).collect();
+        assert_eq!(
+            entries,
+            [("A", "1"), ("web/B", "2"), ("web/a", "1"), ("web/c", "2"), ("z", "2")]
+        );
+        assert_eq!(second.starting_with("web/").count(), 3);
+        assert_eq!([first.get("z"), second.get("z")], [None, new]);
+        assert_eq!([files.in_any_case("A"), second.in_any_case("a")], [Some("a"), Some("A")]);
+        assert_eq!(
+            [files.in_any_case("web/b"), second.in_any_case("web/b")],
+            [None, Some("web/B")]
+        );
     }
 
     #[test]

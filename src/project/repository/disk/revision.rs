@@ -52,8 +52,6 @@ pub struct Revision {
     entries: OnceLock<TreeListing>,
     /// A later commit from which the entries can be derived.
     descendant: Option<Descendant>,
-    /// The paths of the entries, by their forms in lower case.
-    folded_paths: OnceLock<FxHashMap<String, String>>,
     /// The submodules that are checked out, by their paths from the root.
     submodules: OnceLock<BTreeMap<String, Revision>>,
     /// The files that were read so far, also from other commits.
@@ -175,7 +173,11 @@ impl Revision {
     /// Derives the entries of this commit from those of an `other` one. In a large repository, comparing two commits is
     /// much faster than listing one.
     pub(crate) fn with_listing_from(self, other: &Self) -> Self {
-        let derive = || listing::undo(other.entries().ok()?, &[other.since(self.commit()?)]);
+        let derive = || {
+            let (entries, commit) = (other.entries().ok()?, self.commit()?);
+            let difference = (other.commit() != Some(commit)).then(|| other.since(commit));
+            listing::undo(entries, difference.as_slice())
+        };
         if let Some(entries) = derive() {
             self.entries.get_or_init(|| entries);
         }
@@ -203,7 +205,6 @@ impl Revision {
             lost: OnceLock::new(),
             entries: OnceLock::new(),
             descendant: None,
-            folded_paths: OnceLock::new(),
             submodules: OnceLock::new(),
             cache: Arc::default(),
             work_tree: later.tree_of(root).and_then(|it| it.work_tree.clone()),
@@ -613,9 +614,7 @@ impl Revision {
         if !self.is_on_disk(&self.root.join(name)) {
             return None;
         }
-        let entries = self.entries().ok()?;
-        let fold = || entries.all().map(|(it, _)| (it.to_lowercase(), it.to_owned())).collect();
-        let listed = self.folded_paths.get_or_init(fold).get(&name.to_lowercase())?;
+        let listed = self.entries().ok()?.in_any_case(name)?;
         git::ignores_case(&self.root).then_some(listed)
     }
 
