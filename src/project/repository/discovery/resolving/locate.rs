@@ -178,8 +178,10 @@ pub(crate) fn is_download(line: &str) -> bool {
 
 /// Whether the text of a script copies a file or its directory, naming it by its path from the root.
 pub(crate) fn sends(script: &str, file: &str) -> bool {
-    let joined = script.replace("\\\n", " ");
-    joined.lines().flat_map(copied_paths).any(|it| is_or_contains(it, file))
+    let folder = path::folder(file);
+    let start = if folder.is_empty() { file } else { folder };
+    script.contains(start)
+        && copied_beside(&script.replace("\\\n", " "), start).any(|it| is_or_contains(it, file))
 }
 
 /// Whether a copied path is `file` or its directory. The root does not count, because it has every namesake.
@@ -187,9 +189,14 @@ pub(crate) fn is_or_contains(copied: &str, file: &str) -> bool {
     copied == file || (!copied.is_empty() && copied == path::folder(file))
 }
 
+/// Returns the [`copied_paths`] of the lines that contain a `text`. Splitting all lines of a long script is slow.
+pub(crate) fn copied_beside<'a>(script: &'a str, text: &str) -> impl Iterator<Item = &'a str> {
+    script.lines().filter(move |it| it.contains(text)).flat_map(copied_paths)
+}
+
 /// Returns the words of a line that copies files, without a leading `./` or a trailing `/*`.
-pub(crate) fn copied_paths(line: &str) -> impl Iterator<Item = &str> {
-    let words = line.split(|it: char| it.is_whitespace() || "\"',=".contains(it));
+fn copied_paths(line: &str) -> impl Iterator<Item = &str> {
+    let words = line.split(|it: char| it.is_whitespace() || matches!(it, '"' | '\'' | ',' | '='));
     let is_copy = |it| matches!(it, "cp" | "scp" | "rsync" | "ln" | "mv" | "src:" | "source:");
     let paths = if words.clone().any(is_copy) { Some(words) } else { None };
 

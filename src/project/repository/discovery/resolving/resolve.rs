@@ -415,7 +415,8 @@ impl Resolver<'_, '_> {
             && path::folder(named).split('/').any(|it| it == parent);
         let is_copied = || {
             let script = self.world.tree.text(&self.deploy.path).unwrap_or_default();
-            script.lines().flat_map(locate::copied_paths).any(|it| it.contains(path::name(actual)))
+            let name = path::name(actual);
+            locate::copied_beside(&script, name).any(|it| it.contains(name))
         };
 
         let is_retired_copy = is_retired(file) && !is_retired(&full);
