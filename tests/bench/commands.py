@@ -117,6 +117,7 @@ SCRIPT_START = "#!/bin/bash\nset -euo pipefail\nset -a\n. ./production.env\nset 
 DEPLOY = 'docker stack deploy -c "$name/stack.yml" "$name"'
 PROXY_SUBNET = "10.200.0.0/16"
 RELEASES = 12
+UNRELATED_FILES_PER_STACK = 1_000
 
 # Linux counts the memory of the process that starts a program toward the program's peak. So a small process starts
 # it, instead of this one, which holds the whole swarm.
@@ -303,6 +304,24 @@ def major_upgrade(repository: Repository) -> None:
     edit(repository.names, "postgres:17.22", "postgres:18.1")
 
 
+def unrelated_files(repository: Repository) -> None:
+    """The repository also has much application code, and the first stack is edited after 30 commits that touch it."""
+    for number in range(UNRELATED_FILES_PER_STACK * len(repository.names)):
+        put(f"packages/p{number // 100}/file{number}.ts", "// code\n")
+    commit("Add the application")
+    for number in range(30):
+        with open("app000/stack.yml", "a") as file:
+            file.write(f"# Review {number}\n")
+        git("commit", "--quiet", "--message", "Review the stack", "app000/stack.yml")
+    one_release(repository)
+
+
+def scaled_among_unrelated_files(repository: Repository) -> None:
+    """No commit explains the replicas of a service, so `diff` tries all 30."""
+    unrelated_files(repository)
+    repository.scale(5)
+
+
 @dataclass(frozen=True)
 class Row:
     """A command to measure.
@@ -357,6 +376,12 @@ ROWS = [
     Row("`diff HEAD`, all stacks changed and share a file of passwords", "diff HEAD", ALL_RESTART, shared_passwords),
     Row("`diff` of one stack that was scaled in the swarm", f"{LIVE} app000", "scale-overwritten", scaled_manually, (0, 1)),
     Row("The Git hook, all stacks get a new error", "check --new --changed", "image-major-jump", major_upgrade, (1,)),
+    # Files that no stack uses must not be listed again for each commit. Each row follows the one to compare it with.
+    Row("`check`, 1,000 unrelated files per stack", "check", ALL_CHECKED, unrelated_files),
+    Row("The Git hook, 1,000 unrelated files per stack", HOOK, NOTHING_NEW, unrelated_files),
+    Row("`diff` of one running stack, 1,000 unrelated files per stack", f"{LIVE} app000", TWO_RESTARTS, unrelated_files),
+    Row("`diff` of one scaled stack, 1,000 unrelated files per stack", f"{LIVE} app000", "scale from 5 to 2",
+        scaled_among_unrelated_files, (0, 1)),
 ]
 
 
