@@ -130,6 +130,7 @@ pub(super) enum CliCommand {
 }
 
 #[cfg(test)]
+#[expect(clippy::unwrap_used, reason = "a test may panic")]
 mod tests {
     use clap::CommandFactory;
     use swarm_plan_project::repository::discovery::DIFF_OPTIONS_WITH_VALUE;

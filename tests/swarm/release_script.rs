@@ -85,8 +85,8 @@ impl Operator {
     fn has_only_jobs_to_change(&self, tag: u8) {
         let report: Value = serde_json::from_str(&self.diff(tag, "--format json").out).unwrap();
         let changes = list(&report["steps"]).flat_map(|it| list(&it["changes"]));
-        let changed: Vec<_> = changes.filter(|it| it["outcome"] != "none").collect();
-        assert!(changed.iter().all(|it| it["name"] == "shop_migrate"), "{changed:#?}");
+        let updates: Vec<_> = changes.filter(|it| it["outcome"] != "none").collect();
+        assert!(updates.iter().all(|it| it["name"] == "shop_migrate"), "{updates:#?}");
     }
 
     /// Returns a value of the container spec of a service.
