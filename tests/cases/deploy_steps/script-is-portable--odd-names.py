@@ -30,7 +30,7 @@ commit()
 engine = running(STACK.replace("1.4", "1.3"))
 run(f"{LIVE} --script release.sh shop").exits(0).says("run `sh release.sh`")
 if shutil.which("shellcheck"):
-    checked = subprocess.run(["shellcheck", "release.sh"], capture_output=True, text=True)
+    checked = subprocess.run(["shellcheck", "release.sh"], capture_output=True, check=False, text=True)
     expect(checked.returncode == 0, checked.stdout)
 
 done = release(STAGE="two", DOCKER_HOST="unix:///elsewhere.sock", start=Path.home(), script=str(Path("release.sh").absolute()))

@@ -43,7 +43,7 @@ running(STACK.replace("1.4", "1.3"))
 for loader in LOADERS:
     put("deploy.sh", f"{loader}\ndocker stack deploy -c stack.yml shop\n")
     commit()
-    real = subprocess.run(["sh", "-c", loader + '\nprintenv LEVEL || echo notice; printenv REGION'], capture_output=True, text=True)
+    real = subprocess.run(["sh", "-c", loader + '\nprintenv LEVEL || echo notice; printenv REGION'], capture_output=True, check=False, text=True)
     level, region = real.stdout.splitlines()
     run(f"{LIVE} --script release.sh shop").exits(0)
     done = release()

@@ -32,8 +32,8 @@ COMMENT = "    # swarm-plan: ignore[data-left-behind: data] Moved by hand\n"
 new = STACK.replace("16.8", "17.4").replace("app:1.4", "app:1.5").replace("{data: {}}", "{data-17: {}}")
 put("stack.yml", new.replace('    volumes: ["data:', COMMENT + '    volumes: ["data-17:'))
 answer = run(f"{LIVE} --script release.sh shop").exits(0)
-verdict = re.split(r"^[✓✗!?] ", answer.stdout, flags=re.M)[-1]
-answer.expect(re.search(r"stop|paus|wait|restor|hand|manual", verdict, re.I), "has a verdict that hides the stop")
+verdict = re.split(r"^[✓✗!?] ", answer.stdout, flags=re.MULTILINE)[-1]
+answer.expect(re.search(r"stop|paus|wait|restor|hand|manual", verdict, re.IGNORECASE), "has a verdict that hides the stop")
 
 stopped = release()
 stopped.deploys_in_order("db").leaves_out("migrate", "api").exits(3).says(r"restor|dump|copy|import|load").says("data-17")
