@@ -39,6 +39,7 @@ pub(crate) use undeployed::DeployLikelihood;
 use std::cmp::Reverse;
 
 use indexmap::IndexSet;
+use swarm_plan_core::plural::NAMED;
 use swarm_plan_lint::analysis::gaps::Gaps;
 use swarm_plan_lint::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict};
 use swarm_plan_lint::rules;
@@ -397,12 +398,15 @@ fn to_finding_blocks(
     drop_repeated_notes(&mut blocks);
     old_rejection::suggest_listing(&mut blocks, stacks);
 
-    // If several stacks share the file of a finding and only some of them have it, the block names those.
+    // If several stacks share the file of a finding and only some of them have it, the block names those. It also
+    // names them if they are too many for the verdict.
     for block in &mut blocks {
         let uses_file = |stack: &&ComparedStack| {
             block.locations.iter().any(|it| stack.about.files.contains(&it.path))
         };
-        block.shows_stacks = stacks.iter().filter(uses_file).count() > block.stacks.len();
+        let affected = block.stacks.len();
+        let spares_some = stacks.iter().filter(uses_file).count() > affected;
+        block.shows_stacks = spares_some || affected > NAMED.max(block.locations.len());
     }
     blocks
 }
