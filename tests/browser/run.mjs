@@ -730,7 +730,7 @@ const tests = {
       writeFileSync(join(cwd, `deploy-${name}.sh`), `docker --context ${name} stack deploy -c stack.yml shop\n`);
     }
     const plan = (...options) => spawnSync(program, ["plan", ...options], { cwd, encoding: "utf8" }).stdout;
-    assert.match(plan("--down", "w2"), /✓ 2 swarms: all tasks will recover if w2 fails\s*$/);
+    assert.match(plan("--down", "w2"), /✓ 2 swarms: no task will be affected if w2 fails\s*$/);
     const { page, done } = await open("environments", plan("--format", "html"));
     for (const [node, heading] of [["w1", /✗.*shop_db will stay down/s], ["w2", /✓.*2 swarms/s]]) {
       await page.locator(`[data-node="${node}"]`).click();
