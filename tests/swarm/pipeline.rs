@@ -1,4 +1,5 @@
-//! A Git repository that releases one service, `app`, with the deploy job of the manual.
+//! A Git repository that releases one service, `app`, with the deploy job of the manual. The job deploys the whole
+//! stack with `watch`, because these tests are about what a plain `docker stack deploy` does.
 
 use std::collections::BTreeSet;
 
@@ -16,6 +17,10 @@ const COMMAND: &str =
 /// busy machine from failing a good one.
 const FIXED_KEYS: &str = "networks: [host], healthcheck: {interval: 3s, timeout: 2m, retries: 2, \
     test: 'case $$BUILD$$MODE in *crash*|*sick*) exit 1;; esac'}";
+
+/// The step that takes the place of the release script.
+const PLAIN_DEPLOY: &str =
+    "swarm-plan watch shop -- docker stack deploy -c stack.yml --with-registry-auth shop";
 
 /// Builds an image, and pushes it as `app:TAG`. It is broken if `build` contains `crash` or `sick`.
 pub fn publish(swarm: &Swarm, build: &str, tag: &str) -> String {
@@ -42,6 +47,8 @@ impl<'a> Pipeline<'a> {
         let section = manual.split_once("## A deploy job").unwrap().1;
         let workflow = section.split("```").nth(1).unwrap().trim_start_matches("yaml\n");
         let workflow = workflow
+            .replace(" --script release.sh --with-registry-auth -c stack.yml", "")
+            .replace("sh release.sh", PLAIN_DEPLOY)
             .replace("shop", stack)
             .replace("ssh://deploy@manager.example.org", &swarm.host());
         let steps = workflow.lines().filter_map(|it| it.trim().strip_prefix("- run: "));

@@ -6,7 +6,7 @@ from pathlib import Path
 from mocks import Engine, Run, commit, put, run
 
 MANUAL = (Path(os.environ["LIB"]).parents[2] / "docs/ci.md").read_text()
-CHECK, DIFF, _ = re.findall(r"- run: swarm-plan (.*)", MANUAL.partition("## A deploy job")[2])
+CHECK, DIFF = re.findall(r"- run: swarm-plan (.*)", MANUAL.partition("## A deploy job")[2])
 STACK = """
 services:
   reports:

@@ -9,7 +9,7 @@ STACK = "services: {web: {image: 'example/web:1'}}"
 PLACEHOLDERS = {"FILE": "stack.yml", "ID": "unknown-key", "main": "HEAD", "OLD": "HEAD", "NEW": "HEAD",
                 "OLD.yml": "stack.yml", "NEW.yml": "stack.yml", "SERVICES": "web", "NAME": "shop"}
 # These sentences describe a command, and do not ask anyone to run it.
-DESCRIPTIONS = re.compile(r"`swarm-plan watch` waits|(by|as) `swarm-plan (export|convert)`")
+DESCRIPTIONS = re.compile(r"`swarm-plan watch` waits|(by|as) `swarm-plan (export|convert|diff --script)`")
 
 commands = set()
 for path in (Path(os.environ["LIB"]).parents[2] / "src").rglob("*"):
