@@ -1,5 +1,4 @@
-//! A Git repository that releases one service, `app`, with the deploy job of the manual. The job deploys the whole
-//! stack with `watch`, because these tests are about what a plain `docker stack deploy` does.
+//! A Git repository that releases one service, `app`, with the deploy job of the manual.
 
 use std::collections::BTreeSet;
 
@@ -32,6 +31,12 @@ pub fn publish(swarm: &Swarm, build: &str, tag: &str) -> String {
     Registry::public(swarm).push(&local, &format!("app:{tag}"))
 }
 
+fn workflow_of_the_manual() -> String {
+    let manual = read(&root().join("docs/ci.md"));
+    let section = manual.split_once("## A deploy job").unwrap().1;
+    section.split("```").nth(1).unwrap().trim_start_matches("yaml\n").to_owned()
+}
+
 pub struct Pipeline<'a> {
     swarm: &'a Swarm,
     pub stack: String,
@@ -42,13 +47,21 @@ pub struct Pipeline<'a> {
 }
 
 impl<'a> Pipeline<'a> {
+    /// The job with `watch` in place of the release script, for tests of what a plain `docker stack deploy` does.
     pub fn new(swarm: &'a Swarm, stack: &str) -> Self {
-        let manual = read(&root().join("docs/ci.md"));
-        let section = manual.split_once("## A deploy job").unwrap().1;
-        let workflow = section.split("```").nth(1).unwrap().trim_start_matches("yaml\n");
-        let workflow = workflow
+        let workflow = workflow_of_the_manual()
             .replace(" --script release.sh --with-registry-auth -c stack.yml", "")
-            .replace("sh release.sh", PLAIN_DEPLOY)
+            .replace("sh release.sh", PLAIN_DEPLOY);
+        Self::with_workflow(swarm, stack, &workflow)
+    }
+
+    /// The job as the manual shows it.
+    pub fn with_release_script(swarm: &'a Swarm, stack: &str) -> Self {
+        Self::with_workflow(swarm, stack, &workflow_of_the_manual())
+    }
+
+    fn with_workflow(swarm: &'a Swarm, stack: &str, workflow: &str) -> Self {
+        let workflow = workflow
             .replace("shop", stack)
             .replace("ssh://deploy@manager.example.org", &swarm.host());
         let steps = workflow.lines().filter_map(|it| it.trim().strip_prefix("- run: "));

@@ -4,7 +4,8 @@ use serde_json::Value;
 
 use crate::support::CommandOutput;
 use crate::swarm::docker::{Swarm, list, text};
-use crate::swarm::user::User;
+use crate::swarm::pipeline::{Pipeline, publish};
+use crate::swarm::user::{User, eventually};
 
 /// The rules know an image by its name, and the lab has no database.
 const DATABASES: [&str; 2] = ["postgres:17.2", "postgres:17.3"];
@@ -165,4 +166,27 @@ fn a_script_prunes_the_holder_of_a_port_first_and_other_services_last() {
     assert!(user.has("/services", "shop_reports") && !user.has("/services", "shop_finder"));
     operator.has_only_jobs_to_change(1);
     operator.leave();
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn the_job_of_the_manual_releases_good_versions_and_fails_on_a_broken_one() {
+    let swarm = Swarm::of_the_lab();
+    let job = Pipeline::with_release_script(&swarm, "shop");
+    let keys = "deploy: {restart_policy: {delay: 1s}, \
+        update_config: {order: start-first, failure_action: rollback}}";
+
+    for (build, tag, code, running_tag) in
+        [("good", "1.0", 0, "1.0"), ("fixed", "1.1", 0, "1.1"), ("crash", "1.2", 1, "1.1")]
+    {
+        publish(&swarm, build, tag);
+        job.commit(tag, keys, "");
+        assert_eq!(job.objection(), None, "{tag}");
+        job.deploy().exits(code);
+
+        eventually("the service works", || job.works());
+        let image = text(&job.inspect()["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"]);
+        assert!(image.starts_with(&job.image(running_tag)), "{image} runs after {tag}");
+    }
+    swarm.reset();
 }
