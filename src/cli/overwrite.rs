@@ -14,7 +14,7 @@ use crate::cli::error::{Error, path_for_display};
 /// The start of the line of an export that shows whether the others were edited.
 const CHECKSUM: &str = "# Checksum of this export: ";
 
-/// The same for the script of a release.
+/// The start of the line that holds the checksum of a release script.
 const SCRIPT_CHECKSUM: &str = "# Checksum of this script: ";
 
 /// The number of hexadecimal digits in a checksum.
@@ -118,7 +118,7 @@ fn is_unedited(text: &str, label: &str) -> bool {
     text.lines().any(|it| it == own_checksum)
 }
 
-/// Returns the lines of a `text` without that of its checksum. Git can change their endings, which is no edit.
+/// Returns the lines of `text`, except the checksum line. Line endings are dropped, because Git can convert them.
 fn content<'a>(text: &'a str, label: &str) -> Vec<&'a str> {
     text.lines().filter(|it| !it.starts_with(label)).collect()
 }

@@ -1,5 +1,4 @@
-//! What `config` and `specs` do about the values of a printed stack: hide the private ones in a terminal, and name those
-//! that are missing.
+//! Hides private values when `config` and `specs` print to a terminal, and names the variables that have no value.
 
 use std::collections::BTreeSet;
 use std::io::{self, IsTerminal};

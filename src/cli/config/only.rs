@@ -86,7 +86,11 @@ fn missing_env_file(inputs: &DeployInputs, stack: &Stack) -> Option<String> {
     let mut entries = stack.services.iter().flat_map(|it| &it.environment);
     let has_variables =
         !stack.variables.is_empty() || entries.any(|it| it.from_shell || it.value.is_none());
-    let mut files = inputs.deploy.required_absent_env_files().filter(|_| has_variables);
+    if !has_variables {
+        return None;
+    }
+
+    let mut files = inputs.deploy.required_absent_env_files();
     let missing = files.find(|it| inputs.tree().read(it).is_err())?;
     let script = inputs.deploy.script().unwrap_or("its deploy");
     Some(format!(

@@ -74,7 +74,9 @@ pub(super) fn report(
     }
 
     // A script that cannot be written fails the command. The report would have no verdict that says so.
-    if let Some(path) = args.script.as_deref().filter(|_| !verdict.fails()) {
+    if let Some(path) = args.script.as_deref()
+        && !verdict.fails()
+    {
         let notes = script::write(path, &change)?;
         change.notes.extend(notes);
     }

@@ -17,8 +17,8 @@ use crate::cli::write;
 use crate::output::ComparedChange;
 use crate::review::text::join_abbreviated;
 
-/// Removes the script of an earlier run, so that nobody runs it if this one fails or is killed. Fails if the file at
-/// `path` is anything else.
+/// Removes the script of an earlier run, so that a failed or killed `diff` leaves no outdated script to run.
+/// Fails if the file at `path` was edited, or is not a release script.
 pub(super) fn remove_earlier(path: &Path) -> Result<(), Error> {
     if is_stdin(path) {
         return Err(Error::usage(

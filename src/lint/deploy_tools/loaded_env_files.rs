@@ -51,7 +51,7 @@ pub enum EnvLoading {
     Unknown,
 }
 
-/// Whether a deploy goes on without a file that it loads.
+/// Whether a deploy script requires an env file, or skips it if it is missing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum FileNeed {
     Required,
@@ -143,7 +143,7 @@ impl EnvLoadings {
 pub struct LoadedEnvFiles {
     /// The files of the repository that were read, including libraries of shell functions.
     pub files: Vec<LoadedFile>,
-    /// What another shell has to repeat to get the same variables.
+    /// How the deploy loads its variables, in order. A release script repeats this to get the same values.
     pub sequence: EnvLoadings,
     /// The literals that a script assigns before it loads an absent file, which can replace them or refer to them.
     pub earlier_literals: BTreeMap<String, String>,

@@ -131,7 +131,7 @@ pub enum ReleaseMode {
     AtOnce,
     /// The deploy command in the repository is `diff --script`.
     StepsOfDeployCommand,
-    /// This run writes a script in place of the repository's deploy command.
+    /// The user passed `--script`, although the repository deploys with another command.
     StepsOnRequest,
 }
 

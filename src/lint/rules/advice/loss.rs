@@ -14,7 +14,7 @@ use crate::rules::framework::finding::{CostRole, Help};
 pub enum ActionCost {
     /// The service has no task until the next deploy.
     DownUntilDeploy,
-    /// Nothing answers in place of a removed service until its replacement runs.
+    /// Requests fail from the removal of a service until its replacement runs.
     DownUntilReplaced,
     /// The service has to be removed, because Swarm cannot change its mode.
     Mode,

@@ -95,7 +95,9 @@ pub(super) fn ending(verdict: &Verdict, counts: &Counts) -> Ending {
     if lacks_answer {
         clauses.push(counts::without_effect(counts.stacks));
     }
-    clauses.extend(stop_of_steps(counts).filter(|_| !verdict.fails()));
+    if !verdict.fails() {
+        clauses.extend(stop_of_steps(counts));
+    }
     clauses.extend(objection.map(str::to_owned));
     Ending { verdict: clauses.join("; "), repair, says_no_changes }
 }

@@ -36,7 +36,7 @@ pub struct FirstStartVariable {
     pub name: String,
 }
 
-/// The data that a service starts without. Its texts are not masked.
+/// Data that a service will leave behind. The fields are not masked, so they can contain private text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeftData {
     /// The volume or the directory that keeps the data. `None` if it is in a task, and is lost with that.

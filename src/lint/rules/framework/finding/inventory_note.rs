@@ -49,7 +49,7 @@ impl InventoryNote {
         (!files.is_empty()).then_some(Self { files, names_missing_item })
     }
 
-    /// Returns its texts, so that their secrets can be masked.
+    /// Returns the commands and paths in the note, so that the caller can mask secrets in them.
     pub(super) fn texts_mut(&mut self) -> impl Iterator<Item = &mut String> {
         self.files.iter_mut().flat_map(|it| it.command.iter_mut().chain([&mut it.path]))
     }
