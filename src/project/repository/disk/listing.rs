@@ -42,6 +42,23 @@ impl TreeListing {
         merged.filter_map(|(path, entry)| Some((&**path, entry.as_ref()?)))
     }
 
+    /// Returns the names of the regular files in a `directory`, and of the subdirectories that lead to one. The latter
+    /// end with `/`. The root is the empty path.
+    pub(super) fn names_in(&self, directory: &str) -> Vec<&str> {
+        let prefix = if directory.is_empty() { String::new() } else { format!("{directory}/") };
+        let files = self.starting_with(&prefix).filter(|(_, entry)| entry.kind == EntryKind::File);
+
+        let mut names: Vec<&str> = Vec::new();
+        for below in files.map(|(path, _)| &path[prefix.len()..]) {
+            let is_in_last =
+                names.last().is_some_and(|it| it.ends_with('/') && below.starts_with(it));
+            if !is_in_last {
+                names.extend(below.split_inclusive('/').next());
+            }
+        }
+        names
+    }
+
     /// Returns all entries, sorted by path.
     pub(super) fn all(&self) -> impl Iterator<Item = (&str, &TreeEntry)> {
         self.starting_with("")
@@ -386,6 +403,18 @@ mod tests {
             [files.in_any_case("web/b"), second.in_any_case("web/b")],
             [None, Some("web/B")]
         );
+    }
+
+    #[test]
+    fn a_directory_has_its_files_and_each_subdirectory_once() {
+        let paths = ["web", "web.yml", "webs/a/1", "webs/a/2", "webs/ab", "webs/b/c/1", "z/1"];
+        let link = TreeEntry::new("120000", "");
+        let files = listing(&paths.map(|it| (it, "")));
+        let files = files.edited(&[("webs/link", link.as_ref()), ("z/1", None)].into());
+
+        assert_eq!(files.names_in(""), ["web", "web.yml", "webs/"]);
+        assert_eq!(files.names_in("webs"), ["a/", "ab", "b/"]);
+        assert!(files.names_in("web").is_empty(), "a file is no directory");
     }
 
     #[test]

@@ -48,8 +48,8 @@ pub struct Revision {
     objects: Arc<GitObjects>,
     /// The path of the first file that matters, and whose content Git could not give.
     pub lost: OnceLock<String>,
-    /// Listed on first use.
-    entries: OnceLock<TreeListing>,
+    /// Listed on first use. Holds the message of a failure.
+    entries: OnceLock<Result<TreeListing, String>>,
     /// A later commit from which the entries can be derived.
     descendant: Option<Descendant>,
     /// The submodules that are checked out, by their paths from the root.
@@ -179,7 +179,7 @@ impl Revision {
             listing::undo(entries, difference.as_slice())
         };
         if let Some(entries) = derive() {
-            self.entries.get_or_init(|| entries);
+            self.entries.get_or_init(|| Ok(entries));
         }
         self
     }
@@ -247,9 +247,14 @@ impl Revision {
 
     fn entry(&self, name: &str) -> Option<&TreeEntry> {
         match &self.descendant {
-            Some(descendant) if self.entries.get().is_none() => descendant.earlier_entry(name),
+            Some(descendant) if self.listed_entries().is_none() => descendant.earlier_entry(name),
             _ => self.entries().ok()?.get(name),
         }
+    }
+
+    /// Returns the entries if they have been listed already.
+    fn listed_entries(&self) -> Option<&TreeListing> {
+        self.entries.get()?.as_ref().ok()
     }
 
     /// Returns the length and the kind of the start of a `path` that is listed. It can be a link or a submodule.
@@ -448,10 +453,11 @@ impl Revision {
     }
 
     fn entries(&self) -> io::Result<&TreeListing> {
-        if let Some(entries) = self.entries.get() {
-            return Ok(entries);
-        }
+        let entries = self.entries.get_or_init(|| self.list().map_err(|it| it.to_string()));
+        entries.as_ref().map_err(|it| io::Error::other(it.clone()))
+    }
 
+    fn list(&self) -> io::Result<TreeListing> {
         let entries = match &self.source {
             TreeSource::Commit(hash) => {
                 self.derived_entries(hash).or_else(|| listing::of_commit(&self.root, hash))
@@ -466,8 +472,7 @@ impl Revision {
                 Some(files.into_iter().map(|path| (path, entry.clone())).collect())
             }
         };
-        let entries = entries.ok_or_else(|| self.lacks("the list of files"))?;
-        Ok(self.entries.get_or_init(|| entries))
+        entries.ok_or_else(|| self.lacks("the list of files"))
     }
 
     /// Derives the entries of this `commit` from a later listing, which saves a run of Git.
@@ -767,7 +772,7 @@ impl Revision {
 
     /// Returns the stored content of a file or link. `path` is relative to the root.
     pub fn show(&self, path: &str) -> io::Result<Vec<u8>> {
-        let is_listed = self.entries.get().is_some() || self.descendant.is_some();
+        let is_listed = self.listed_entries().is_some() || self.descendant.is_some();
         let entry = if is_listed { self.entry(path) } else { None };
         let object = match entry {
             // For a path, Git would read the directories that lead to it each time.
@@ -791,12 +796,9 @@ fn differs_only_by_crlf(content: &[u8], blob: &[u8]) -> bool {
 
 impl Files for Revision {
     fn file_names(&self, directory: &Path) -> Vec<String> {
-        let name = |path: &PathBuf| {
-            let mut steps = path.strip_prefix(directory).ok()?.iter();
-            let first = steps.next()?.to_str()?;
-            Some(if steps.next().is_some() { format!("{first}/") } else { first.to_owned() })
-        };
-        let mut names: BTreeSet<_> = self.committed(directory).iter().filter_map(name).collect();
+        let listed =
+            self.name_of(directory).and_then(|it| Some(self.entries().ok()?.names_in(&it)));
+        let mut names: BTreeSet<_> = listed.into_iter().flatten().map(str::to_owned).collect();
 
         // A checkout also has links, and the files that Git ignores.
         let is_there =
