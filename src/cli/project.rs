@@ -218,7 +218,7 @@ impl<'a> OpenProjects<'a> {
         self.unreadable.extend(unreadable);
 
         let asked = asked.iter().map(|it| it.display().to_string().replace('\\', "/")).collect();
-        let tree = Tree { root: root.to_owned(), files, texts: &*self.texts, asked };
+        let tree = Tree { asked, ..Tree::new(root.to_owned(), files, &*self.texts) };
         let settings = self.settings.for_folder(root, &self.disk).map_err(unreadable_settings)?;
         match &self.work_tree_declarations {
             Some(work_tree) => Project::open_commit(&tree, settings, work_tree),

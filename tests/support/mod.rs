@@ -322,7 +322,7 @@ impl Case {
         disk.beside.insert(Path::new(FOLDER).join("stack.yml"), self.files[0].1.clone().into());
         let files = ["deploy.sh", "production.env", "stack.yml"].into_iter();
         let files = files.filter(|it| disk.beside.contains_key(&Path::new(FOLDER).join(it)));
-        let tree = Tree::new(FOLDER.into(), files.map(String::from).collect(), &disk);
+        let tree = Tree::new(FOLDER.into(), files.map(String::from).collect::<Vec<_>>(), &disk);
         let project = Project::open(&tree, None).unwrap();
         project.tool_environment(&project.stacks[0], &tree, self.environment.clone())
     }

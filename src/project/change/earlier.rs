@@ -24,8 +24,6 @@ pub struct EarlierProject {
     revision: Arc<Revision>,
     project: Project,
     inventories: Inventories,
-    /// All files of the revision, sorted, as paths from the root.
-    files: Vec<String>,
     /// The indices of the stacks that are not matched yet.
     unmatched: BTreeSet<usize>,
 }
@@ -147,14 +145,14 @@ impl EarlierProject {
         let mut files =
             revision.files_with_submodules().map_err(|it| InputError::Git(it.to_string()))?;
         remove_hidden(root, &mut files);
-        let tree = Tree::new(root.to_owned(), files.clone(), &*revision);
+        let tree = Tree::new(root.to_owned(), files, &*revision);
         let project = Project::open_before(&tree, SettingsCache::new(settings), later)?;
         // If Git could not supply a file, the search may have missed a stack, which would then look new.
         if let Some(path) = revision.lost.get() {
             return Err(InputError::Git(revision.lacks(path).to_string()));
         }
         let unmatched = (0..project.stacks.len()).collect();
-        Ok(Self { revision, project, inventories: Inventories::default(), files, unmatched })
+        Ok(Self { revision, project, inventories: Inventories::default(), unmatched })
     }
 
     /// The files of the revision.
@@ -198,7 +196,7 @@ impl EarlierProject {
         new: &StackDeploy,
     ) -> Result<Option<StackDeploy>, InputError> {
         let files = self.old_paths(new);
-        if files.iter().any(|it| self.files.binary_search(it).is_err()) {
+        if !files.iter().all(|it| self.has_file(it)) {
             return Ok(None);
         }
         let files = files.iter().map(|it| self.project.path(it)).collect();
@@ -226,10 +224,14 @@ impl EarlierProject {
         absolute.map(|it| self.old_path(self.project.relative(&it))).collect()
     }
 
+    /// Whether the revision has a file with this path from the root.
+    fn has_file(&self, path: &String) -> bool {
+        self.project.overview.files.binary_search(path).is_ok()
+    }
+
     /// Returns the path that one of today's files had in the revision. It only differs if the file has moved.
     fn old_path(&self, path: String) -> String {
-        let exists_in_revision = self.files.binary_search(&path).is_ok();
-        if exists_in_revision {
+        if self.has_file(&path) {
             return path;
         }
         let before_staged_move = self.revision.staged().renamed().get(&path);

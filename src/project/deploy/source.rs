@@ -196,7 +196,7 @@ impl DeploySource {
         }
 
         let dotenv = path::join(stack.files.first().map_or("", |it| path::folder(it)), ".env");
-        if project.overview.files.contains(&dotenv) {
+        if project.overview.files.binary_search(&dotenv).is_ok() {
             self.sourced_env_files.push(project.path(&dotenv));
         }
     }

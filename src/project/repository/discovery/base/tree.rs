@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use swarm_plan_core::source::{self, Files};
 
@@ -12,7 +13,7 @@ pub struct Tree<'a> {
     /// The absolute path of the directory.
     pub root: PathBuf,
     /// The sorted paths of the files, relative to the root and separated by `/`.
-    pub files: Vec<String>,
+    pub files: Arc<[String]>,
     /// The file system that provides the contents of the files.
     pub texts: &'a (dyn Files + Sync),
     /// The directories to search for stacks, relative to the root. Empty to search all.
@@ -21,19 +22,18 @@ pub struct Tree<'a> {
 
 impl<'a> Tree<'a> {
     /// Creates a tree in which all directories are searched.
-    pub fn new(root: PathBuf, files: Vec<String>, texts: &'a (dyn Files + Sync)) -> Self {
-        Self { root, files, texts, asked: BTreeSet::new() }
+    pub fn new(
+        root: PathBuf,
+        files: impl Into<Arc<[String]>>,
+        texts: &'a (dyn Files + Sync),
+    ) -> Self {
+        Self { root, files: files.into(), texts, asked: BTreeSet::new() }
     }
 
     /// Returns the contents of a file, even if it is not listed, or `None` if it is binary or cannot be read.
     /// Invalid bytes are replaced. In a stack file, loading it reports them.
     pub fn text(&self, path: &str) -> Option<String> {
         source::FileKind::Other.decode(&self.bytes(path)?).ok()
-    }
-
-    /// Like [`Self::text`], also for a file with NULs.
-    pub(crate) fn lossy_text(&self, path: &str) -> Option<String> {
-        Some(source::decode_lossy(&self.bytes(path)?))
     }
 
     /// Like [`Self::text`], without decoding.

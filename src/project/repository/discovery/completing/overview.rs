@@ -11,7 +11,7 @@ use crate::repository::discovery::resolving::deploy_gap::DeployGap;
 #[derive(Debug, Default)]
 pub struct RepositoryOverview {
     /// All paths, sorted.
-    pub files: Vec<String>,
+    pub files: Arc<[String]>,
     /// The texts of the scripts and pipelines, by their paths.
     pub scripts: BTreeMap<String, String>,
     pub script_reads: Arc<ScriptReads>,

@@ -413,7 +413,7 @@ fn files_beside_copy(
 /// Returns the anchors of the YAML files, each with its file.
 fn shared_anchors(world: &DiscoveryFiles) -> FxHashMap<String, String> {
     let mut anchors = FxHashMap::default();
-    for file in &world.tree.files {
+    for file in &*world.tree.files {
         let is_yaml = matches!(file.rsplit_once('.'), Some((_, "yml" | "yaml")));
         if is_yaml {
             let text = world.tree.text_to_guess(file).unwrap_or_default();

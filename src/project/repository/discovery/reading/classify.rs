@@ -1,32 +1,35 @@
 //! Reads and classifies the files that are relevant to discovery, on several threads.
 
 use std::collections::BTreeMap;
-use std::ffi::OsString;
-use std::path::PathBuf;
-use std::sync::{Arc, LazyLock, Mutex, PoisonError};
+use std::sync::Arc;
 
 use memchr::memmem;
 use rustc_hash::FxHashMap;
+use swarm_plan_core::memo::Memo;
 use swarm_plan_core::parallel::in_parallel;
+use swarm_plan_core::source::decode_lossy;
 use swarm_plan_lint::deploy_tools::{DOKPLOY_NETWORK, Tool};
 
-use crate::repository::discovery::base::purpose::PathPurposes;
 use crate::repository::discovery::base::script_format::{
     ScriptFile, ScriptFormat, detect_script_format,
 };
 use crate::repository::discovery::base::stack_definition::{ExcludedStackFile, Reason};
 use crate::repository::discovery::base::tree::Tree;
 use crate::repository::discovery::base::{file_log, path};
+use crate::repository::discovery::reading::name_kinds::{NameKind, NameKinds};
 use crate::repository::discovery::reading::script_text::{
-    MAX_SCRIPT, mentions_build, mentions_deploy, read_script,
+    MAX_SCRIPT, decode_script, mentions_build, mentions_deploy,
 };
 use crate::repository::discovery::reading::stack_file::{
-    StackFile, is_stack_template, may_be_template, resembles_stack,
+    StackFile, is_stack_template, resembles_stack,
 };
 use crate::repository::disk::discover;
 
 /// The number of files that make a thread worth starting.
 const MIN_FILES_PER_THREAD: usize = 200;
+
+/// The total size in bytes of the classified files above which their classes are forgotten.
+const MAX_REMEMBERED: usize = 32 << 20;
 
 #[derive(Debug, Default)]
 pub(crate) struct ClassifiedFiles {
@@ -59,15 +62,15 @@ pub(crate) fn read(
 ) -> ClassifiedFiles {
     let mut files = ClassifiedFiles::default();
     let mut wanted: Vec<(&String, ScriptFormat)> = Vec::new();
-    for path in &tree.files {
-        match detect_script_format(path) {
-            Some(kind) if needs_scripts || kind == ScriptFormat::Yaml => {
+    let names = NameKinds::of(&tree.files);
+    for (path, name_kind) in names.iter() {
+        match name_kind {
+            NameKind::Script(kind) if needs_scripts || kind == ScriptFormat::Yaml => {
                 file_log::reads(path);
                 wanted.push((path, kind));
             }
-            Some(_) => {}
-            // A file of no known format can still be the template of a stack, which is listed as skipped.
-            None => files.set_aside.extend(template(tree, path)),
+            NameKind::PossibleTemplate => files.set_aside.extend(template(tree, path)),
+            NameKind::Script(_) | NameKind::Irrelevant => {}
         }
     }
 
@@ -120,12 +123,11 @@ fn classify_all(
 
 /// Returns a file of no known kind as skipped, if it is the template of a stack.
 fn template(tree: &Tree, path: &str) -> Option<ExcludedStackFile> {
-    let is_template = may_be_template(path)
-        && !PathPurposes::default().is_illustration(path)
-        && is_stack_template(path, &tree.text_to_guess(path)?);
+    let is_template = is_stack_template(path, &tree.text_to_guess(path)?);
     is_template.then(|| ExcludedStackFile { path: path.to_owned(), reason: Reason::Template })
 }
 
+#[derive(Clone)]
 enum FileClass {
     StackFile(StackFile, Option<Arc<str>>),
     Script(ScriptFile),
@@ -141,28 +143,48 @@ fn classify(
     kind: ScriptFormat,
     lists_deploys: ListsDeploys,
 ) -> Option<FileClass> {
-    let kind_by_name = discover::kind_of(path::name(path).as_ref());
-    let is_called_stack = kind_by_name == Some(discover::Kind::Stack);
+    /// The search in another revision, or after an edit, examines only the files that differ.
+    static CLASSES: Memo<Option<FileClass>> = Memo::with_limit(MAX_REMEMBERED);
 
     // A large file is read only if its name shows that it is a script, such as `deploy.sh` or `Makefile`, or a stack
-    // file, such as `compose.yml` (`kind_by_name`). Any file without an extension has the kind `Shell`, even a binary,
-    // so that kind alone is not enough.
+    // file, such as `compose.yml`. Any file without an extension has the kind `Shell`, even a binary, so that kind
+    // alone is not enough.
     let has_shell_ending = kind == ScriptFormat::Shell && path::name(path).contains('.');
     let is_script = has_shell_ending || matches!(kind, ScriptFormat::Make | ScriptFormat::Just);
     if !is_script && tree.texts.size(&tree.path(path)).is_ok_and(|it| it > MAX_SCRIPT as u64) {
-        return large_stack_file(tree, path, kind_by_name?)
-            .map(|it| FileClass::StackFile(it, None));
+        return large_stack_file(tree, path).map(|it| FileClass::StackFile(it, None));
     }
 
+    let content = tree.bytes(path)?;
+    let is_asked = tree.is_asked(path);
+    // No path has a NUL, and the path decides `kind`.
+    let key = [path.as_bytes(), &[0, is_asked.into()], &content].concat();
+    CLASSES.of(&key, || classify_content(path, &content, kind, is_asked, lists_deploys))
+}
+
+/// Like [`classify`], for a file with this `content`. `is_asked` says whether it is in one of the directories to search.
+fn classify_content(
+    path: &str,
+    content: &[u8],
+    kind: ScriptFormat,
+    is_asked: bool,
+    lists_deploys: ListsDeploys,
+) -> Option<FileClass> {
+    let kind_by_name = discover::kind_of(path::name(path).as_ref());
+    let is_called_stack = kind_by_name == Some(discover::Kind::Stack);
+
     // YAML can be a stack file, or else a script such as a workflow or a playbook.
-    let text =
-        if kind == ScriptFormat::Yaml { tree.lossy_text(path) } else { read_script(tree, path) }?;
+    let text = if kind == ScriptFormat::Yaml {
+        decode_lossy(content)
+    } else {
+        decode_script(path, content)?
+    };
     // A stack file in UTF-16 without a byte order mark is still a stack file. Checking it reports the encoding.
     if kind == ScriptFormat::Yaml
         && let Some(class) = as_stack_file(
-            tree,
             path,
             &text.replace('\0', ""),
+            is_asked,
             kind_by_name.is_some(),
             lists_deploys,
         )
@@ -188,27 +210,25 @@ fn classify(
     }
 }
 
-/// Summarizes a large file. One that is `named` like a stack counts even if it cannot be read.
-fn large_stack_file(tree: &Tree, path: &str, named: discover::Kind) -> Option<StackFile> {
+/// Summarizes a large file that is named like a stack file or a Compose file. The former counts even if it cannot be
+/// read.
+fn large_stack_file(tree: &Tree, path: &str) -> Option<StackFile> {
+    let named = discover::kind_of(path::name(path).as_ref())?;
     let summary = tree.text_to_guess(path).and_then(|text| StackFile::read(&text));
     summary.or_else(|| (named == discover::Kind::Stack).then(StackFile::broken))
 }
 
 /// Classifies a YAML file that has services, even if a mistake hides them.
 fn as_stack_file(
-    tree: &Tree,
     path: &str,
     text: &str,
+    is_asked: bool,
     has_usual_name: bool,
     lists_deploys: ListsDeploys,
 ) -> Option<FileClass> {
-    if !tree.is_asked(path)
-        && let Some(skimmed) = StackFile::glance(text)
-    {
-        return Some(FileClass::StackFile(skimmed, Some(text.into())));
-    }
-    if let Some((stack_file, text)) = summary(tree.path(path), text) {
-        return Some(FileClass::StackFile(stack_file, Some(text)));
+    let skimmed = if is_asked { None } else { StackFile::glance(text) };
+    if let Some(summary) = skimmed.or_else(|| StackFile::read(text)) {
+        return Some(FileClass::StackFile(summary, Some(text.into())));
     }
 
     let looks_like_stack =
@@ -249,29 +269,6 @@ fn may_be_caller(ScriptFile { path, kind, text }: &ScriptFile, is_called_stack: 
         ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Just => true,
         ScriptFormat::Terraform | ScriptFormat::Code | ScriptFormat::Data => false,
     }
-}
-
-/// The most stack files whose summaries are kept.
-const MAX_KEPT: usize = 10_000;
-
-/// Returns the summary and the text of the stack file at an absolute path. The next search, in another
-/// revision or after an edit, parses only the files that differ.
-fn summary(path: PathBuf, text: &str) -> Option<(StackFile, Arc<str>)> {
-    type Kept = FxHashMap<OsString, (StackFile, Arc<str>)>;
-    static KEPT: LazyLock<Mutex<Kept>> = LazyLock::new(Mutex::default);
-    let kept = || KEPT.lock().unwrap_or_else(PoisonError::into_inner);
-
-    if let Some(known) = kept().get(path.as_os_str()).filter(|(_, old)| **old == *text) {
-        return Some(known.clone());
-    }
-
-    let read = (StackFile::read(text)?, text.into());
-    let mut kept = kept();
-    if kept.len() >= MAX_KEPT {
-        kept.clear();
-    }
-    kept.insert(path.into(), read.clone());
-    Some(read)
 }
 
 /// Returns the deploy tool that the contents of a stack file suggest.

@@ -281,7 +281,7 @@ impl<'t> DiscoveryFiles<'t> {
         self.folders.get_or_init(|| {
             let mut seen = FxHashSet::default();
             let mut found: Vec<String> = Vec::new();
-            for file in &self.tree.files {
+            for file in &*self.tree.files {
                 let mut folder = path::folder(file);
                 while !folder.is_empty() && seen.insert(folder) {
                     found.push(folder.to_owned());
@@ -298,7 +298,7 @@ impl<'t> DiscoveryFiles<'t> {
         let by_name = self.by_name.get_or_init(|| {
             let mut found: FxHashMap<_, Vec<_>> = FxHashMap::default();
             found.reserve(self.tree.files.len());
-            for file in &self.tree.files {
+            for file in &*self.tree.files {
                 found.entry(path::name(file)).or_default().push(file);
             }
             found

@@ -1,8 +1,9 @@
 //! Step 1 of discovery: reads the files of a repository, and classifies them as stack files or scripts.
 //!
-//! Start with `classify`. It has `script_text` read the scripts, for which `batch` and `powershell` translate their
-//! languages, and has `stack_file` summarize the YAML files, with `line_scanner` as a fast path. The later steps search
-//! the result through `file_matching`. The other files answer single questions about the content of a file.
+//! Start with `classify`, which reads the files that `name_kinds` selects. It has `script_text` decode the scripts, for
+//! which `batch` and `powershell` translate their languages, and has `stack_file` summarize the YAML files, with
+//! `line_scanner` as a fast path. The later steps search the result through `file_matching`. The other files answer
+//! single questions about the content of a file.
 
 pub(crate) mod batch;
 pub(crate) mod classify;
@@ -12,6 +13,7 @@ pub(crate) mod file_matching;
 pub(crate) mod file_mentions;
 pub(crate) mod line_scanner;
 pub(crate) mod marks;
+mod name_kinds;
 pub(crate) mod powershell;
 pub(crate) mod script_text;
 pub(crate) mod service_comparison;

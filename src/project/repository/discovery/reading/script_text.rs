@@ -3,6 +3,7 @@
 use std::sync::LazyLock;
 
 use memchr::memmem;
+use swarm_plan_core::source::decode_lossy;
 
 use crate::repository::discovery::base::tree::Tree;
 use crate::repository::discovery::reading::{batch, powershell};
@@ -46,11 +47,16 @@ impl Dialect {
 }
 
 /// Returns the text of a script or an env file, or `None` if it is binary or cannot be read.
+pub(crate) fn read_script(tree: &Tree, path: &str) -> Option<String> {
+    decode_script(path, &tree.bytes(path)?)
+}
+
+/// Returns the text of the script at `path`, which has this `content`, or `None` if it is binary.
 ///
 /// The text has no byte order mark, and its lines end in LF. PowerShell and batch files are translated
 /// into the POSIX shell.
-pub(crate) fn read_script(tree: &Tree, path: &str) -> Option<String> {
-    let mut text = tree.lossy_text(path)?;
+pub(super) fn decode_script(path: &str, content: &[u8]) -> Option<String> {
+    let mut text = decode_lossy(content);
     // Invalid bytes alone can be a comment in Latin-1, which a shell doesn't mind.
     let is_binary = text.contains('\0') && text.contains(char::REPLACEMENT_CHARACTER);
     if is_binary {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use memchr::memmem;
+use swarm_plan_core::memo::Memo;
 use swarm_plan_core::shell::deploy::DeployArguments;
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::stack::assumed_nodes::text_shows_second_node as shows_second_node;
@@ -19,6 +20,9 @@ use crate::repository::discovery::base::yaml_nodes::{self, is_true};
 use crate::repository::discovery::reading::line_scanner::scan;
 use crate::repository::discovery::reading::marks::{marks, template_marks, used};
 use crate::repository::discovery::reading::script_text::mentions_deploy;
+
+/// The total size in bytes of the summarized files above which their summaries are forgotten.
+const MAX_REMEMBERED: usize = 4 << 20;
 
 /// A summary of a file with services, or of one that only adds networks, volumes, secrets or
 /// configs.
@@ -115,6 +119,13 @@ impl StackFile {
     ///
     /// A template that must be rendered first, such as one with a Jinja loop, is only marked as such.
     pub(crate) fn read(text: &str) -> Option<Self> {
+        /// Each deploy command that names a file asks for its summary, and does so again in each revision.
+        static SUMMARIES: Memo<Option<StackFile>> = Memo::with_limit(MAX_REMEMBERED);
+
+        SUMMARIES.of(text.as_bytes(), || Self::summarize(text))
+    }
+
+    fn summarize(text: &str) -> Option<Self> {
         let has_services = has_key(text, "services");
         let has_stack_key = has_services
             || ["networks", "volumes", "secrets", "configs"].iter().any(|it| has_key(text, it));
