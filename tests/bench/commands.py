@@ -18,6 +18,7 @@ import json
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -118,6 +119,8 @@ DEPLOY = 'docker stack deploy -c "$name/stack.yml" "$name"'
 PROXY_SUBNET = "10.200.0.0/16"
 RELEASES = 12
 UNRELATED_FILES_PER_STACK = 1_000
+BRANCHES = 100
+ENVIRONMENTS = ("testing", "staging", "production")
 
 # Linux counts the memory of the process that starts a program toward the program's peak. So a small process starts
 # it, instead of this one, which holds the whole swarm.
@@ -178,6 +181,8 @@ class Repository:
         """Undoes all that a scenario or a command has changed."""
         git("reset", "--quiet", "--hard", "deployed")
         git("clean", "--quiet", "--force", "-d", "-x")
+        shutil.rmtree(".git/refs/remotes", ignore_errors=True)
+        self.swarm.secrets[:] = [it for it in self.swarm.secrets if not it["Spec"]["Name"].startswith("key")]
         self.scale(2)
 
     def scale(self, replicas: int) -> None:
@@ -322,12 +327,44 @@ def scaled_among_unrelated_files(repository: Repository) -> None:
     repository.scale(5)
 
 
+def tag_from_shell(repository: Repository) -> None:
+    """Each stack takes the version of its cache from the shell."""
+    os.environ["CACHE_VERSION"] = "7.4"
+    edit(repository.names, "redis:7.4", "redis:${CACHE_VERSION}")
+    commit("Let the shell choose the version of Redis")
+
+
+def environments(repository: Repository) -> None:
+    """A script deploys all stacks to several swarms, each with its own variables and inventory."""
+    arms = ""
+    for name in ENVIRONMENTS:
+        put(f"{name}.env", f"DOMAIN={name}.example.org\nLOG_LEVEL=warning\n")
+        shutil.copy("nodes.yml", f"nodes.{name}.yml")
+        deploy = DEPLOY.replace("docker", f"docker --context {name}")
+        arms += f"  {name}) set -a; . ./{name}.env; for name in app*; do {deploy}; done ;;\n"
+    put("deploy.sh", f'#!/bin/bash\ncase "$1" in\n{arms}esac\n')
+    git("rm", "--quiet", "nodes.yml")
+    commit("Deploy to several environments")
+    one_release(repository)
+
+
+def open_branches(repository: Repository) -> None:
+    """Each of many unmerged branches gives a stack another secret, which the swarm already has."""
+    for number in range(BRANCHES):
+        name = repository.names[number % len(repository.names)]
+        edit([name], f"name: {name}_db", f"name: key{number}")
+        commit("Rotate the password")
+        repository.swarm.add_secret(f"key{number}")
+        git("update-ref", f"refs/remotes/origin/rotate{number}", "HEAD")
+        git("reset", "--quiet", "--hard", "deployed")
+
+
 @dataclass(frozen=True)
 class Row:
     """A command to measure.
 
     Its output must match the regular expression `prints`, in which `<stacks>`, `<tasks>` and `<nodes>`
-    stand for their numbers, and `<last>` for the name of the last stack.
+    stand for their numbers, `<deploys>` for the stacks of all environments, and `<last>` for the name of the last stack.
     """
 
     title: str
@@ -339,7 +376,8 @@ class Row:
     def pattern(self, repository: Repository) -> str:
         """Returns `prints` for this repository."""
         size, pattern = len(repository.names), self.prints.replace("<last>", repository.names[-1])
-        for name, number in {"stacks": size, "tasks": 6 * size, "nodes": len(repository.nodes)}.items():
+        numbers = {"stacks": size, "deploys": len(ENVIRONMENTS) * size, "tasks": 6 * size, "nodes": len(repository.nodes)}
+        for name, number in numbers.items():
             pattern = pattern.replace(f"<{name}>", rf"\b{number:,}\b".replace(",", ",?"))
         return pattern
 
@@ -357,6 +395,12 @@ ROWS = [
     Row("`diff HEAD`", "diff HEAD", TWO_RESTARTS),
     Row("`diff --last 10`", "diff --last 10", r"Release 12\b.*2 services will restart.*Release 3\b"),
     Row("`diff --live`", LIVE, TWO_RESTARTS),
+    Row("`diff --live --script`, for one stack", f"{LIVE} --script release.sh app000", r"run `sh release\.sh`"),
+    Row("`diff HEAD --was`, all stacks use the variable", "diff HEAD --was CACHE_VERSION=7.2", ALL_RESTART, tag_from_shell),
+    Row("`check`, three environments", "check", "in <deploys> stacks", environments),
+    Row("The Git hook, three environments", HOOK, NOTHING_NEW, environments),
+    Row("`diff HEAD`, three environments", "diff HEAD", r"\b6 services will restart", environments),
+    Row("`unused`, 100 open branches", "unused", r"origin/rotate\d", open_branches),
     Row("`plan`", "plan", "all <tasks> tasks can run"),
     Row("`plan --format html`", "plan --format html", "<html.*<last>"),
     Row("`plan --maintenance`", "plan --maintenance", r"<nodes>\. node000 \(manager\)"),
