@@ -28,6 +28,8 @@ const FIRST_REVISIONS: usize = 2;
 pub(super) struct SearchedRepository {
     head: Revision,
     commits: OpenCommits,
+    /// The next commit to open is usually its neighbor, and differs far less from it than from `head`.
+    last_opened: Mutex<Option<Arc<OpenCommit>>>,
 }
 
 impl SearchedRepository {
@@ -45,7 +47,8 @@ impl SearchedRepository {
         let repository = open.entry(key).or_insert_with_key(|(root, settings)| {
             let head = Revision::open(root, "HEAD")
                 .or_log("the history is not searched for the running version")??;
-            Some(Arc::new(Self { head, commits: OpenCommits::new(root, settings.clone()) }))
+            let commits = OpenCommits::new(root, settings.clone());
+            Some(Arc::new(Self { head, commits, last_opened: Mutex::default() }))
         });
         repository.clone()
     }
@@ -67,7 +70,12 @@ impl SearchedRepository {
 
     /// Opens the commit `id`, if it exists.
     pub(super) fn open(&self, id: &str) -> Option<Arc<OpenCommit>> {
-        self.commits.get(id, || Some(self.head.other_commit(id)?.with_listing_from(&self.head)))
+        let mut last = self.last_opened.lock().unwrap_or_else(PoisonError::into_inner);
+        let neighbor = last.as_ref().map_or(&self.head, |it| &it.tree);
+        let open = || Some(self.head.other_commit(id)?.with_listing_from(neighbor));
+        let commit = self.commits.get(id, open)?;
+        *last = Some(Arc::clone(&commit));
+        Some(commit)
     }
 
     /// Reads a stack as a `commit` deploys it, with its own scripts, variables and settings. `similar` is another

@@ -12,6 +12,9 @@ use swarm_plan_core::source::Files;
 
 use crate::repository::disk::{git, git_process, is_yaml};
 
+/// The most edits that a [`TreeListing`] of a small repository keeps to itself.
+const MAX_UNSHARED: usize = 1_000;
+
 /// The entries of a tree, by their paths from the root. Names that are not UTF-8 are left out.
 ///
 /// Commits differ in few of their files. So the listings that are derived from one share its entries, and each only
@@ -75,7 +78,14 @@ impl TreeListing {
     pub(super) fn edited(&self, edits: &BTreeMap<&str, Option<&TreeEntry>>) -> Self {
         let mut entries = self.edits.entries.clone();
         entries.extend(edits.iter().map(|(path, entry)| (Arc::from(*path), entry.cloned())));
-        Self { shared: Arc::clone(&self.shared), edits: Layer::new(entries) }
+        let edited = Self { shared: Arc::clone(&self.shared), edits: Layer::new(entries) };
+
+        // Each listing that is derived from this one copies its edits. So many edits, as after a directory has moved,
+        // become a new layer to share.
+        if edited.edits.entries.len() > MAX_UNSHARED.max(self.shared.entries.len() / 8) {
+            return edited.all().map(|(path, entry)| (path, entry.clone())).collect();
+        }
+        edited
     }
 }
 
@@ -403,6 +413,21 @@ mod tests {
             [files.in_any_case("web/b"), second.in_any_case("web/b")],
             [None, Some("web/B")]
         );
+    }
+
+    #[test]
+    fn later_listings_share_a_large_edit() {
+        let paths: Vec<_> = (0..=MAX_UNSHARED).map(|it| format!("vendor/{it}")).collect();
+        let new = TreeEntry::new("100644", "2");
+        let added = paths.iter().map(|it| (it.as_str(), new.as_ref()));
+
+        let first = listing(&[("gone", "1"), ("kept", "1")]);
+        let second = first.edited(&added.chain([("gone", None)]).collect());
+        let third = second.edited(&[("kept", new.as_ref())].into());
+
+        assert_eq!(third.edits.entries.len(), 1);
+        assert_eq!(third.all().count(), paths.len() + 1);
+        assert_eq!([third.get("gone"), third.get("vendor/7")], [None, new.as_ref()]);
     }
 
     #[test]

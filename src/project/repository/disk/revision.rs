@@ -174,9 +174,10 @@ impl Revision {
     /// much faster than listing one.
     pub(crate) fn with_listing_from(self, other: &Self) -> Self {
         let derive = || {
-            let (entries, commit) = (other.entries().ok()?, self.commit()?);
-            let difference = (other.commit() != Some(commit)).then(|| other.since(commit));
-            listing::undo(entries, difference.as_slice())
+            let (own, others) = self.commit().zip(other.commit())?;
+            // Unlike `since`, this does not keep the difference, which can have as many paths as the repository.
+            let compare = || Arc::new(TreeChanges::of_git(&self.root, &["diff-tree", own, others]));
+            listing::undo(other.entries().ok()?, (own != others).then(compare).as_slice())
         };
         if let Some(entries) = derive() {
             self.entries.get_or_init(|| Ok(entries));
