@@ -143,7 +143,7 @@ fn classify(
     kind: ScriptFormat,
     lists_deploys: ListsDeploys,
 ) -> Option<FileClass> {
-    /// The search in another revision, or after an edit, examines only the files that differ.
+    /// The search in another revision, or after an edit, reads each file again, but classifies only those that differ.
     static CLASSES: Memo<Option<FileClass>> = Memo::with_limit(MAX_REMEMBERED);
 
     // A large file is read only if its name shows that it is a script, such as `deploy.sh` or `Makefile`, or a stack
@@ -157,9 +157,14 @@ fn classify(
 
     let content = tree.bytes(path)?;
     let is_asked = tree.is_asked(path);
-    // No path has a NUL, and the path decides `kind`.
-    let key = [path.as_bytes(), &[0, is_asked.into()], &content].concat();
-    CLASSES.of(&key, || classify_content(path, &content, kind, is_asked, lists_deploys))
+    let find_class = || classify_content(path, &content, kind, is_asked, lists_deploys);
+    // Documents can fill the memory, and searching one takes no longer than recognizing it.
+    if kind == ScriptFormat::Document || content.len() > MAX_SCRIPT {
+        return find_class();
+    }
+
+    // No path has a NUL. The path decides `kind`, and all callers pass the same `lists_deploys`.
+    CLASSES.of(&[path.as_bytes(), &[0, is_asked.into()], &content].concat(), find_class)
 }
 
 /// Like [`classify`], for a file with this `content`. `is_asked` says whether it is in one of the directories to search.
