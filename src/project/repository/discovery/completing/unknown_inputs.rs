@@ -23,7 +23,7 @@ use crate::repository::discovery::interpreting::script_facts::ScriptFacts;
 use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
 use crate::repository::discovery::reading::marks::{marks, template_marks};
 use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
-use crate::repository::discovery::resolving::locate::{copied_beside, is_download};
+use crate::repository::discovery::resolving::locate::{copied_in_lines_with, is_download};
 use crate::repository::discovery::resolving::written_files::{self, Rewrites};
 
 /// The maximum number of commands whose marks are searched in one stack file.
@@ -389,7 +389,7 @@ fn files_beside_copy(
     };
     let copies = |script: &ScriptFile, file: &str| {
         let name = path::name(file);
-        let mut paths = copied_beside(&script.text, name);
+        let mut paths = copied_in_lines_with(&script.text, name);
         script.text.contains(name) && paths.any(|it| Path::new(file).ends_with(it))
     };
     let Some(script) = scripts.iter().find(|it| may_deploy(it) && copies(it, first)) else {

@@ -181,7 +181,8 @@ pub(crate) fn sends(script: &str, file: &str) -> bool {
     let folder = path::folder(file);
     let start = if folder.is_empty() { file } else { folder };
     script.contains(start)
-        && copied_beside(&script.replace("\\\n", " "), start).any(|it| is_or_contains(it, file))
+        && copied_in_lines_with(&script.replace("\\\n", " "), start)
+            .any(|it| is_or_contains(it, file))
 }
 
 /// Whether a copied path is `file` or its directory. The root does not count, because it has every namesake.
@@ -190,7 +191,10 @@ pub(crate) fn is_or_contains(copied: &str, file: &str) -> bool {
 }
 
 /// Returns the [`copied_paths`] of the lines that contain a `text`. Splitting all lines of a long script is slow.
-pub(crate) fn copied_beside<'a>(script: &'a str, text: &str) -> impl Iterator<Item = &'a str> {
+pub(crate) fn copied_in_lines_with<'a>(
+    script: &'a str,
+    text: &str,
+) -> impl Iterator<Item = &'a str> {
     script.lines().filter(move |it| it.contains(text)).flat_map(copied_paths)
 }
 

@@ -416,7 +416,7 @@ impl Resolver<'_, '_> {
         let is_copied = || {
             let script = self.world.tree.text(&self.deploy.path).unwrap_or_default();
             let name = path::name(actual);
-            locate::copied_beside(&script, name).any(|it| it.contains(name))
+            locate::copied_in_lines_with(&script, name).any(|it| it.contains(name))
         };
 
         let is_retired_copy = is_retired(file) && !is_retired(&full);
