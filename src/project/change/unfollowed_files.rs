@@ -116,7 +116,11 @@ impl ChangedDeploy<'_> {
                 match uptake_after_reloads(&file, stack, &reloads) {
                     ConfigUptake::Applied => {}
                     ConfigUptake::Stale => {
-                        edits.stale_configs.entry(name.clone()).or_default().push(shown_path);
+                        let stale = edits.stale_configs.entry(name.clone()).or_default();
+                        // Two mounts of a service can contain the same file.
+                        if !stale.contains(&shown_path) {
+                            stale.push(shown_path);
+                        }
                     }
                     ConfigUptake::Unknown => {
                         services_by_edited_file.entry(shown_path).or_default().insert(name);
