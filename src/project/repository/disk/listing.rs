@@ -12,7 +12,7 @@ use swarm_plan_core::source::Files;
 
 use crate::repository::disk::{git, git_process, is_yaml};
 
-/// The most edits that a [`TreeListing`] of a small repository keeps to itself.
+/// The number of edits up to which a [`TreeListing`] never builds a new shared layer.
 const MAX_UNSHARED: usize = 1_000;
 
 /// The entries of a tree, by their paths from the root. Names that are not UTF-8 are left out.
@@ -80,8 +80,8 @@ impl TreeListing {
         entries.extend(edits.iter().map(|(path, entry)| (Arc::from(*path), entry.cloned())));
         let edited = Self { shared: Arc::clone(&self.shared), edits: Layer::new(entries) };
 
-        // Each listing that is derived from this one copies its edits. So many edits, as after a directory has moved,
-        // become a new layer to share.
+        // A derived listing copies all edits. If there are many, as after a directory has moved, merge them into a new
+        // shared layer instead.
         if edited.edits.entries.len() > MAX_UNSHARED.max(self.shared.entries.len() / 8) {
             return edited.all().map(|(path, entry)| (path, entry.clone())).collect();
         }

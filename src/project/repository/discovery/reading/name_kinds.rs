@@ -9,7 +9,7 @@ use crate::repository::discovery::base::purpose::PathPurposes;
 use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 use crate::repository::discovery::reading::stack_file::may_be_template;
 
-/// What the path of a file says about it.
+/// How discovery treats a file, judging only by its path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum NameKind {
     Script(ScriptFormat),
