@@ -30,9 +30,11 @@ struct KnownReleases {
 }
 
 fn tables() -> Vec<KnownReleases> {
-    // As in "Docker 29.8", "update Docker on the managers to 28.3" and `traefik:v3.7`.
+    // As in "Docker 29.8", "update Docker on the managers to 28.3" and `traefik:v3.7`. With Unicode word boundaries,
+    // the search takes many times longer in each file that is not ASCII.
     let table = |title: &str, image: &str, last_read| {
-        let pattern = format!(r"\b(?:{title}(?: [a-z ]*\bto)? |{image}:v?)(\d+(?:\.\d+)+|\d\d?\b)");
+        let pattern =
+            format!(r"(?-u)\b(?:{title}(?: [a-z ]*\bto)? |{image}:v?)(\d+(?:\.\d+)+|\d\d?\b)");
         KnownReleases { pattern: Regex::new(&pattern).unwrap(), last_read }
     };
     let of_images = PROGRAMS.map(|(title, image)| {
