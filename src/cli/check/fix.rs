@@ -11,6 +11,7 @@ use swarm_plan_core::source::{SourceId, Sources};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_lint::analysis::fix::Fixed;
 use swarm_plan_lint::analysis::match_findings::FindingTally;
+use swarm_plan_lint::analysis::swarm::StackInSwarm;
 use swarm_plan_lint::rules::framework::diagnostic::{Safety, Severity};
 use swarm_plan_lint::rules::framework::finding::{Finding, FindingOrigin};
 use swarm_plan_project::change::{RepositoryChange, age};
@@ -169,6 +170,16 @@ impl FixApplier {
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
         }
 
+        // The findings about the change point into the unedited text. An early repair would move that text, so a stack
+        // with a fix for such a finding is only repaired in the loop below.
+        let least_fixed = self.least;
+        let may_repair = |index| {
+            let compared = unfixed_report.stack(index);
+            is_wanted(index, change.as_deref(), args)
+                && compared.is_none_or(|it| fixable_about_change(it, least_fixed).next().is_none())
+        };
+        self.repair_rejected(stacks, may_repair, &old_findings_by_stack, terminal);
+
         let mut fixer =
             RepositoryFixer::new(stacks.chosen.iter().chain(&stacks.others), Workspace::disk());
         let mut report = RepositoryReport::default();
@@ -203,6 +214,52 @@ impl FixApplier {
         // Merge the duplicates among the stacks, and hide what the baselines accept.
         report.settle(&stacks.baselines);
         (report, std::mem::take(&mut self.errors))
+    }
+
+    /// If Docker rejects several stacks of simulated swarms, repairs and writes them, and links them again. With `--new`,
+    /// the findings in `old_findings_by_stack` are left alone.
+    ///
+    /// A repair can bring back services that the simulation has left out. This way, the swarm is simulated once with all
+    /// of them. Simulating it again for each repaired stack would take quadratic time.
+    fn repair_rejected(
+        &mut self,
+        stacks: &mut StacksToCheck,
+        may_repair: impl Fn(usize) -> bool,
+        old_findings_by_stack: &BTreeMap<usize, FindingTally>,
+        terminal: &mut Terminal,
+    ) {
+        let allowed = stacks.chosen.iter().enumerate().filter(|(index, _)| may_repair(*index));
+        let rejected: Vec<_> = allowed
+            .filter(|(_, it)| it.swarm.in_swarm.as_ref().is_some_and(StackInSwarm::is_rejected))
+            .collect();
+        if rejected.len() < 2 || self.stdout() != StdoutContent::Findings {
+            return;
+        }
+
+        let least = self.least;
+        let mut fixer =
+            RepositoryFixer::new(stacks.chosen.iter().chain(&stacks.others), Workspace::disk());
+        for (index, deploy) in rejected {
+            let keep_repairs = |findings: &mut [Finding]| {
+                remove_unwanted_fixes(findings, old_findings_by_stack.get(&index), least);
+                for finding in findings.iter_mut().filter(|it| !it.is_refusal()) {
+                    finding.fix = None;
+                }
+            };
+            // No finding about the swarm can count against a repair.
+            let mut alone = deploy.clone();
+            alone.swarm.in_swarm = None;
+            if let Err(error) = self.apply(alone, &keep_repairs, None, &mut fixer, terminal) {
+                log::debug!("a repair is tried again with the other fixes: {error}");
+            }
+        }
+        // That second try also reports a password that cannot be saved.
+        self.errors.clear();
+
+        if !self.files.is_empty() {
+            stacks.workspace = Workspace::disk();
+            neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
+        }
     }
 
     /// Fixes one stack, and returns a report of the findings that remain, which gets this `index`. Fails if a file cannot
@@ -517,9 +574,14 @@ fn findings_about_change(
     if inputs.files.iter().any(|it| text(&inputs.sources, *it) != text(&report.sources, *it)) {
         return Vec::new();
     }
+    fixable_about_change(report, least).cloned().collect()
+}
+
+/// Returns the listed findings about the change that have a fix, and are at least as severe as `least`.
+fn fixable_about_change(report: &StackReport, least: Severity) -> impl Iterator<Item = &Finding> {
     let of_change =
         report.findings.iter().filter(|it| it.origin == FindingOrigin::Change && it.is_listed());
-    of_change.filter(|it| it.fix.is_some() && it.severity >= least).cloned().collect()
+    of_change.filter(move |it| it.fix.is_some() && it.severity >= least)
 }
 
 /// A file that fixes may edit: its path as the user gave it, and its ID.

@@ -437,7 +437,10 @@ impl Input {
         self.options.get_or_init(|| self.stacks().options(&self.networks, &self.cluster))
     }
     fn search(&self) -> &PlacementSearch {
-        self.search.get_or_init(|| self.stacks().search(&self.networks, &self.cluster))
+        self.search.get_or_init(|| {
+            log::debug!("searching for a placement of {} stacks", self.parts.len());
+            self.stacks().search(&self.networks, &self.cluster)
+        })
     }
 
     fn stacks(&self) -> DeployedStacks<'_> {

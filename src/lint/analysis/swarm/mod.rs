@@ -38,6 +38,8 @@ use crate::rules;
 pub struct SwarmMember {
     /// Whether Docker refuses some of its services.
     pub has_refused_services: bool,
+    /// Whether Docker refuses its files, before it changes anything.
+    is_rejected: bool,
     pub name: String,
     /// Whether it is simulated on made-up nodes, whose labels prove nothing.
     pub has_assumed_nodes: bool,
@@ -93,6 +95,7 @@ impl SwarmMember {
         let policy = context.request.levels.policy();
         let mut member = Self {
             has_refused_services,
+            is_rejected: prepared.refusal().is_some(),
             has_assumed_nodes: false,
             name: context.request.stack_name.to_owned(),
             uncertain: uncertain_services(stack, &specs),
@@ -451,6 +454,11 @@ impl StackInSwarm {
 
     pub(super) fn member(&self) -> &SwarmMember {
         &self.entry().member
+    }
+
+    /// Whether Docker refuses the files of the stack, so that the simulation can lack its services.
+    pub fn is_rejected(&self) -> bool {
+        self.member().is_rejected
     }
 
     /// The simulation in which every failure of this stack is certain, given its own values.
