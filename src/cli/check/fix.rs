@@ -170,15 +170,15 @@ impl FixApplier {
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
         }
 
-        // The findings about the change point into the unedited text. An early repair would move that text, so a stack
-        // with a fix for such a finding is only repaired in the loop below.
-        let least_fixed = self.least;
-        let may_repair = |index| {
-            let compared = unfixed_report.stack(index);
-            is_wanted(index, change.as_deref(), args)
-                && compared.is_none_or(|it| fixable_about_change(it, least_fixed).next().is_none())
-        };
-        self.repair_rejected(stacks, may_repair, &old_findings_by_stack, terminal);
+        // The findings about the change point into the unedited text, which the early repair of any stack can move.
+        let fixes_change = unfixed_report
+            .stacks
+            .iter()
+            .any(|it| fixable_about_change(it, self.least).next().is_some());
+        if !fixes_change {
+            let may_repair = |index| is_wanted(index, change.as_deref(), args);
+            self.repair_rejected(stacks, may_repair, &old_findings_by_stack, terminal);
+        }
 
         let mut fixer =
             RepositoryFixer::new(stacks.chosen.iter().chain(&stacks.others), Workspace::disk());
@@ -246,20 +246,44 @@ impl FixApplier {
                     finding.fix = None;
                 }
             };
-            // No finding about the swarm can count against a repair.
-            let mut alone = deploy.clone();
-            alone.swarm.in_swarm = None;
-            if let Err(error) = self.apply(alone, &keep_repairs, None, &mut fixer, terminal) {
+            if let Err(error) = self.repair(deploy.clone(), &keep_repairs, &mut fixer, terminal) {
                 log::debug!("a repair is tried again with the other fixes: {error}");
             }
         }
-        // That second try also reports a password that cannot be saved.
-        self.errors.clear();
 
         if !self.files.is_empty() {
             stacks.workspace = Workspace::disk();
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
         }
+    }
+
+    /// Writes the fixes of one stack that `keep_repairs` leaves, unless the stack has a password.
+    fn repair(
+        &mut self,
+        mut deploy: StackDeploy,
+        keep_repairs: &dyn Fn(&mut [Finding]),
+        fixer: &mut RepositoryFixer,
+        terminal: &mut Terminal,
+    ) -> Result<(), Error> {
+        // No finding about the swarm can count against a repair.
+        deploy.swarm.in_swarm = None;
+        let paths = deploy.source.files.clone();
+        let inputs = deploy.read_from(fixer.workspace())?;
+        let further = FurtherFixes { max_safety: self.max_safety, remove_unwanted: keep_repairs };
+        let choice = FixChoice { files: &inputs.files, given: &[], further: Some(further) };
+        let outcome = fixer.fix(&inputs, choice);
+
+        // A password that needed a repair must not move into a secret, and only the pass that repairs it knows that.
+        if !outcome.passwords.is_empty() || !outcome.fixed.analysis.stack.exposures.is_empty() {
+            return Ok(());
+        }
+
+        let targets: Vec<_> =
+            paths.iter().map(PathBuf::as_path).zip(inputs.files.iter().copied()).collect();
+        self.write_fixed_files(&targets, &outcome, SavedPasswords::default(), terminal)?;
+        fixer.accept(&outcome);
+        self.add_applied_to_summary(&outcome);
+        Ok(())
     }
 
     /// Fixes one stack, and returns a report of the findings that remain, which gets this `index`. Fails if a file cannot
