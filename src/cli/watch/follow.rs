@@ -23,11 +23,9 @@ use crate::cli::error::Error;
 use crate::cli::live;
 use crate::cli::terminal::Terminal;
 use crate::cli::watch::show::ProgressPrinter;
+use crate::cli::watch::silence::{INTERVAL, Silence};
 use crate::cli::watch::versions::ServicesSnapshot;
 use crate::output::{SwarmState, TaskLog, WatchDetails, WatchEnd, WatchNote, has_log};
-
-/// The time between two polls.
-const INTERVAL: Duration = Duration::from_millis(500);
 
 /// The time between two requests for the nodes.
 const NODE_INTERVAL: Duration = Duration::from_secs(2);
@@ -37,12 +35,6 @@ const GRACE: Duration = Duration::from_secs(8);
 
 /// Like [`GRACE`], while Swarm rolls a service back. Its result decides how to undo the deploy.
 const ROLLBACK_GRACE: Duration = Duration::from_secs(60);
-
-/// How long a manager may fail to respond before a notice is printed.
-const SILENCE_NOTICE: Duration = Duration::from_secs(3);
-
-/// How long a manager may fail to respond, for example during a leader election.
-const MAX_SILENCE: Duration = Duration::from_secs(30);
 
 /// How long the last poll may continue after `--timeout`.
 const LAST_POLL: Duration = Duration::from_secs(1);
@@ -110,7 +102,7 @@ pub(super) fn follow(
             // No poll has succeeded, so there is no state to report.
             Err(error) if has_timed_out && latest.is_empty() => return Err(error),
             // A manager can be silent for a moment, for example during a leader election.
-            Err(error) => silence.tolerate(error, has_timed_out, printer)?,
+            Err(error) => silence.tolerate(error, has_timed_out, |it| printer.notice(it))?,
         }
 
         if has_timed_out {
@@ -128,42 +120,6 @@ fn grace(services: &[Progress]) -> Duration {
         ROLLBACK_GRACE
     } else {
         GRACE
-    }
-}
-
-/// The time since the manager's last response.
-struct Silence {
-    answered_at: Instant,
-    has_warned: bool,
-}
-
-impl Silence {
-    fn since(answered_at: Instant) -> Self {
-        Self { answered_at, has_warned: false }
-    }
-
-    /// Tells the user about a failed poll if that is due. Returns its `error` once the silence is too long.
-    fn tolerate(
-        &mut self,
-        error: Error,
-        is_late: bool,
-        printer: &ProgressPrinter,
-    ) -> Result<(), Error> {
-        let length = self.answered_at.elapsed();
-        if length >= MAX_SILENCE {
-            return Err(error);
-        }
-
-        if is_late {
-            let seconds = length.as_secs().max(1);
-            printer.notice(&format!(
-                "the manager is not responding; the last known state is {seconds}s old"
-            ));
-        } else if !self.has_warned && length >= SILENCE_NOTICE {
-            self.has_warned = true;
-            printer.notice(&format!("the manager is not responding, still trying: {error}"));
-        }
-        Ok(())
     }
 }
 

@@ -12,6 +12,7 @@ mod follow;
 mod rerun_command;
 mod scope;
 mod show;
+mod silence;
 mod verdict;
 mod versions;
 
@@ -27,6 +28,7 @@ use crate::cli::watch::deploy::WatchedDeploy;
 use crate::cli::watch::files::DeclaredState;
 use crate::cli::watch::follow::{ManagerSession, follow};
 use crate::cli::watch::show::ProgressPrinter;
+use crate::cli::watch::silence::patiently;
 
 /// Runs `watch`, as in `watch -- docker stack deploy -c stack.yml shop`: runs the deploy command if there is one,
 /// follows the changed services (or else all of the named stack) until they converge or fail, and prints the verdict.
@@ -38,11 +40,16 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let deploy = WatchedDeploy::new(args, global)?;
     let target = deploy.engine.target()?;
-    let mut manager = ManagerSession::connect(&target)?;
+    // A wrong address or a missing right won't go away.
+    let may_pass = |error: &Error| matches!(error, Error::Engine(it) if it.may_pass());
+    let (mut manager, before) = patiently(args.timeout, may_pass, || {
+        let mut manager = ManagerSession::connect(&target)?;
+        let services = manager.services()?;
+        Ok((manager, services))
+    })?;
 
     // These need the swarm as it is before the deploy. `before` later shows which services the command has changed.
     // `declared` is `None` if the stack files are not known, and otherwise gives the expected duration of each update.
-    let before = manager.services()?;
     let declared = deploy.declared_state()?;
     let expected = declared.as_ref().map_or_default(DeclaredState::expected_durations);
     manager.private_text = declared.as_ref().and_then(DeclaredState::private_text);
@@ -52,7 +59,17 @@ pub(super) fn run(
         return Ok(Outcome::Findings);
     }
 
-    let after = if deploy.has_command() { &manager.services()? } else { &before };
+    let give_up = |error: Error| match error {
+        Error::Engine(error) if deploy.has_command() => {
+            Error::usage(format!("the deploy was sent, but its result is unknown: {error}"))
+        }
+        other => other,
+    };
+    let after = if deploy.has_command() {
+        &patiently(args.timeout, |_| true, || manager.services()).map_err(give_up)?
+    } else {
+        &before
+    };
     // Someone else can change services at the same time, so work out which belong to this command.
     let scope = deploy.scope(&before, after);
     let services = scope.followed();
@@ -61,7 +78,8 @@ pub(super) fn run(
     }
 
     let mut printer = ProgressPrinter::new(&deploy, &services, expected);
-    let (mut end, elapsed) = follow(&services, &mut manager, args.timeout, &mut printer, terminal)?;
+    let (mut end, elapsed) =
+        follow(&services, &mut manager, args.timeout, &mut printer, terminal).map_err(give_up)?;
 
     let stacks = deploy.stacks(&services)?;
     let mut notes = Vec::new();

@@ -110,6 +110,12 @@ impl Error {
         Self { place: place.to_owned(), kind }
     }
 
+    /// Whether the Engine was reached, and might answer in a moment, as after the election of a leader.
+    pub fn may_pass(&self) -> bool {
+        use EngineErrorKind::{Closed, NoQuorum, Slow, Status};
+        matches!(self.kind, Slow { .. } | NoQuorum | Closed(_) | Status { status: 500.., .. })
+    }
+
     /// Creates the error for a required API path that the Engine at `place` denies access to.
     pub fn forbids(path: &str, place: &str) -> Self {
         Self::at(place, EngineErrorKind::Forbidden { path: path.to_owned() })

@@ -1,0 +1,72 @@
+//! Bears a manager that doesn't respond for a moment, as during the election of a leader.
+
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use crate::cli::error::Error;
+use crate::cli::terminal::complain;
+
+/// The time between two requests.
+pub(super) const INTERVAL: Duration = Duration::from_millis(500);
+
+/// How long a manager may fail to respond before a notice is printed.
+const SILENCE_NOTICE: Duration = Duration::from_secs(3);
+
+/// How long a manager may fail to respond.
+const MAX_SILENCE: Duration = Duration::from_secs(30);
+
+/// The time since the manager's last response.
+pub(super) struct Silence {
+    answered_at: Instant,
+    has_warned: bool,
+}
+
+impl Silence {
+    pub(super) fn since(answered_at: Instant) -> Self {
+        Self { answered_at, has_warned: false }
+    }
+
+    /// Gives the user a `notice` of a failed request if that is due. Returns its `error` once the silence is too long.
+    pub(super) fn tolerate(
+        &mut self,
+        error: Error,
+        is_late: bool,
+        notice: impl Fn(&str),
+    ) -> Result<(), Error> {
+        let length = self.answered_at.elapsed();
+        if length >= MAX_SILENCE {
+            return Err(error);
+        }
+
+        if is_late {
+            let seconds = length.as_secs().max(1);
+            notice(&format!(
+                "the manager is not responding; the last known state is {seconds}s old"
+            ));
+        } else if !self.has_warned && length >= SILENCE_NOTICE {
+            self.has_warned = true;
+            notice(&format!("the manager is not responding, still trying: {error}"));
+        }
+        Ok(())
+    }
+}
+
+/// Repeats a `request` until it succeeds, the silence is too long, or the user's `timeout` has passed. It ends at once at
+/// an error that is not `worth_retry`.
+pub(super) fn patiently<T>(
+    timeout: Option<Duration>,
+    worth_retry: fn(&Error) -> bool,
+    mut request: impl FnMut() -> Result<T, Error>,
+) -> Result<T, Error> {
+    let start = Instant::now();
+    let mut silence = Silence::since(start);
+    loop {
+        match request() {
+            Err(error) if worth_retry(&error) && timeout.is_none_or(|it| start.elapsed() < it) => {
+                silence.tolerate(error, false, complain)?;
+            }
+            answer => return answer,
+        }
+        sleep(INTERVAL);
+    }
+}
