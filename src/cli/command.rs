@@ -24,6 +24,7 @@ use crate::cli::schema;
 use crate::cli::snapshot;
 use crate::cli::specs;
 use crate::cli::unused;
+use crate::cli::verify;
 use crate::cli::watch;
 
 /// Check Docker Swarm stacks before you deploy them.
@@ -127,6 +128,12 @@ pub(super) enum CliCommand {
     /// Fetch and print the commit that a CI job compares with
     #[command(hide = true)]
     CiBase(ci_base::Arguments),
+    /// Fail if a stack has changed since `diff --script` reviewed it
+    #[command(hide = true)]
+    VerifyStack(verify::StackArguments),
+    /// Fail if running services have changed since `diff --script` compared them
+    #[command(hide = true)]
+    VerifySwarm(verify::SwarmArguments),
 }
 
 #[cfg(test)]

@@ -48,6 +48,7 @@ mod running_stacks;
 mod schema;
 mod settings_edit;
 mod settings_entry;
+mod slow_hash;
 mod snapshot;
 mod specs;
 mod statistics;
@@ -59,6 +60,7 @@ mod tips;
 mod unused;
 mod usage;
 pub(crate) mod verdicts;
+mod verify;
 mod version;
 mod watch;
 mod write;
@@ -141,6 +143,8 @@ fn dispatch(arguments: Arguments, terminal: &mut Terminal) -> Result<Outcome, Er
         CliCommand::Man(args) => completions::manual(&args, Arguments::command(), terminal),
         CliCommand::Schema(args) => schema::run(&args, terminal),
         CliCommand::CiBase(args) => ci_base::run(&args, terminal),
+        CliCommand::VerifyStack(args) => verify::stack(&args),
+        CliCommand::VerifySwarm(args) => verify::swarm(&args),
         CliCommand::Dump(args) => dump::run(&args, global, terminal),
     }
 }

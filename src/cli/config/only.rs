@@ -90,7 +90,9 @@ fn missing_env_file(inputs: &DeployInputs, stack: &Stack) -> Option<String> {
         return None;
     }
 
-    let mut files = inputs.deploy.required_absent_env_files();
+    let source = &inputs.deploy.source;
+    let required = source.method.loaded_env_files.sequence.required_absent_files();
+    let mut files = required.map(|it| source.root.join(&it.path));
     let missing = files.find(|it| inputs.tree().read(it).is_err())?;
     let script = inputs.deploy.script().unwrap_or("its deploy");
     Some(format!(

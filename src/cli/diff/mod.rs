@@ -58,11 +58,10 @@ pub(super) fn run(
     let mut projects = operands::resolve(&mut args, global)?;
     if args.script.is_some() {
         args.script_swarm = Some(script::swarm(&args)?);
+        // The values come from the shell, whichever environment has these files.
+        projects.can_select_environment = args.stack.files.is_empty();
     }
     let mut sides = sides(&args, &mut projects, global)?;
-    if args.script.is_some() {
-        script::check_sides(&sides, &args)?;
-    }
     let expected = args.check.as_deref().map(saved::SavedChanges::read).transpose()?;
     if let Some(expected) = &expected {
         expected.restore_names(&mut sides.pairs);

@@ -11,7 +11,7 @@ use crate::cli::diff::compare::{Comparer, IfSame};
 use crate::cli::diff::drift::{self, Detail, SwarmOverview};
 use crate::cli::diff::pair::StackPair;
 use crate::cli::diff::saved::{self, CurrentChanges, SavedChanges};
-use crate::cli::diff::script;
+use crate::cli::diff::script::ScriptFile;
 use crate::cli::diff::sides::Sides;
 use crate::cli::error::Error;
 use crate::cli::history_tip;
@@ -35,13 +35,18 @@ pub(super) struct Compared {
 ///
 /// `new_side` is only used to say what was compared.
 pub(super) fn report(
-    sides: Sides,
+    mut sides: Sides,
     expected: Option<SavedChanges>,
     new_side: &Checkout,
     args: &Arguments,
     global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
+    let script = args
+        .script
+        .as_deref()
+        .map(|path| ScriptFile::prepare(path, &mut sides, args))
+        .transpose()?;
     let mut options = args.report_options(global, terminal.room());
     let Compared { mut change, saved, has_differences } =
         compare_all(sides, args, global, options)?;
@@ -74,10 +79,10 @@ pub(super) fn report(
     }
 
     // A script that cannot be written fails the command. The report would have no verdict that says so.
-    if let Some(path) = args.script.as_deref()
+    if let Some(script) = script
         && !verdict.fails()
     {
-        let notes = script::write(path, &change)?;
+        let notes = script.write(&change)?;
         change.notes.extend(notes);
     }
 
@@ -92,7 +97,7 @@ pub(super) fn report(
 
 /// Compares all stacks. Fails if one cannot be read.
 pub(super) fn compare_all(
-    Sides { pairs, one, rest, secret_files }: Sides,
+    Sides { pairs, one, rest, secret_files, .. }: Sides,
     args: &Arguments,
     global: &GlobalArgs,
     options: ReportOptions,

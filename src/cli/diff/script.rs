@@ -6,23 +6,29 @@ use std::path::Path;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::value::shell;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
-use swarm_plan_project::deploy::{StackDeploy, directory_of, full_path, is_stdin};
+use swarm_plan_project::deploy::outside_deploy::{OutsideDeploy, ShellMismatch};
+use swarm_plan_project::deploy::{StackDeploy, directory_of, is_stdin};
+use swarm_plan_project::repository::discovery::CommandExports;
 
 use crate::cli::diff::arguments::Arguments;
-use crate::cli::diff::pair::OldSideSource;
+use crate::cli::diff::pair::{OldSideSource, StackPair};
 use crate::cli::diff::sides::Sides;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::overwrite::{self, Output};
+use crate::cli::verify::ReviewedState;
 use crate::cli::write;
 use crate::output::ComparedChange;
-use crate::review::text::join_abbreviated;
+use crate::review::text::{join_abbreviated, join_at_most};
+
+/// The most variables that a refusal names.
+const MAX_VARIABLES: usize = 12;
 
 /// Removes the script of an earlier run, so that a failed or killed `diff` leaves no outdated script to run.
 /// Fails if the file at `path` was edited, or is not a release script.
 pub(super) fn remove_earlier(path: &Path) -> Result<(), Error> {
     if is_stdin(path) {
         return Err(Error::usage(
-            "`--script` needs a file, so that a failed release can go on at a later step",
+            "`--script` needs a file, because the report goes to standard output",
         ));
     }
     overwrite::check(path, Output::ReleaseScript)?;
@@ -42,8 +48,8 @@ pub(super) fn swarm(args: &Arguments) -> Result<SwarmSelection, Error> {
     Ok(args.live.engine.explicit_selection()?)
 }
 
-/// Fails unless one stack in one environment is compared with the running swarm that it is deployed to.
-pub(super) fn check_sides(Sides { pairs, .. }: &Sides, args: &Arguments) -> Result<(), Error> {
+/// Returns the deploy to write a script for. Fails unless one stack in one environment is compared with a running swarm.
+fn only_deploy(pairs: &[StackPair]) -> Result<&StackDeploy, Error> {
     if !pairs.iter().all(|it| matches!(it.old, OldSideSource::Live(..))) {
         return Err(needs_swarm());
     }
@@ -55,12 +61,19 @@ pub(super) fn check_sides(Sides { pairs, .. }: &Sides, args: &Arguments) -> Resu
             join_abbreviated(&labels)
         )));
     }
-    pairs.iter().filter_map(|it| it.new.as_ref()).try_for_each(|it| check_destination(it, args))
+    pairs.iter().find_map(|it| it.new.as_ref()).ok_or_else(needs_swarm)
 }
 
 /// Fails if the deploy command names another manager than the compared one. A context that this machine lacks proves
 /// nothing.
 fn check_destination(deploy: &StackDeploy, args: &Arguments) -> Result<(), Error> {
+    // Behind `ssh`, this run is on the manager, and reaches it by another address than the command that starts it.
+    if deploy.is_deployed_by_script()
+        && deploy.source.routes.iter().any(|it| it.ssh_address.is_some())
+    {
+        return Ok(());
+    }
+
     let engine = &args.live.engine;
     let named = deploy.source.method.swarm.as_deref().filter(|it| !it.has_placeholder());
     let (option, value) = match named {
@@ -90,38 +103,96 @@ fn needs_swarm() -> Error {
     )
 }
 
-/// Writes the script of a `change`, and returns the sentences that the report says about it. Fails if its steps cannot
-/// do what the deploy does.
-pub(super) fn write(path: &Path, change: &ComparedChange) -> Result<Vec<String>, Error> {
-    let refuse = |reason: &str| {
-        Error::usage(format!("cannot write {}, because {reason}", path_for_display(path)))
+/// Returns a clause that says why this run is outside the deploy, and what to do.
+fn explain(OutsideDeploy { command, mismatch, names }: &OutsideDeploy) -> String {
+    let CommandExports { path, line, .. } = command;
+    let names = join_at_most(names, MAX_VARIABLES, "and");
+    let difference = match mismatch {
+        ShellMismatch::Lacking => format!("this shell lacks {names}, which {path} exports"),
+        ShellMismatch::OtherValues => {
+            format!("this shell and {path} have different values for {names}")
+        }
+        ShellMismatch::MissingFile(file) => {
+            format!("{path} loads {file}, which is missing here and might set {names}")
+        }
+        ShellMismatch::UnreadableSource => {
+            format!(
+                "this shell lacks {names}, which {path} might get from a source that cannot be read"
+            )
+        }
     };
-    let stack = change.stacks.first();
-    let Some(release) = stack.and_then(|it| it.release.as_ref()) else {
-        return Err(refuse("Docker rejects the stack"));
-    };
-    if let Some(reason) = &release.obstacle {
-        return Err(refuse(reason));
+    if command.writes_script {
+        format!("{difference}; run {path}, or export what it should set")
+    } else {
+        format!(
+            "{difference}; put `diff --script` and its script in place of the deploy line, {path}:{line}"
+        )
+    }
+}
+
+/// The script that this run writes if it passes.
+pub(super) struct ScriptFile<'a> {
+    path: &'a Path,
+    reviewed: ReviewedState,
+}
+
+impl<'a> ScriptFile<'a> {
+    /// Records what is about to be reviewed. Fails if these `sides` or this shell are not those of one deploy.
+    pub(super) fn prepare(
+        path: &'a Path,
+        sides: &mut Sides,
+        args: &Arguments,
+    ) -> Result<Self, Error> {
+        let deploy = only_deploy(&sides.pairs)?;
+        check_destination(deploy, args)?;
+
+        let mut offline = deploy.without_nodes();
+        offline.swarm.other_environments.clone_from(&deploy.swarm.other_environments);
+        let mut inputs = offline.read()?;
+        let stack = inputs.load();
+        if let Some(sign) = inputs.outside_deploy(&stack) {
+            return Err(refusal(path, &explain(&sign)));
+        }
+        inputs.require_readable_values()?;
+        Ok(Self {
+            path,
+            reviewed: ReviewedState::record(deploy, std::mem::take(&mut sides.running))?,
+        })
     }
 
-    let text =
-        overwrite::with_script_checksum(&release.script(&full_path(path), &directory_of(None)?));
-    write::public(path, text.as_bytes())
-        .map_err(|source| Error::Create { path: path.to_owned(), source })?;
+    /// Writes the script of a `change`, and returns the sentences that the report says about it. Fails if its steps
+    /// cannot do what the deploy does.
+    pub(super) fn write(&self, change: &ComparedChange) -> Result<Vec<String>, Error> {
+        let stack = change.stacks.first();
+        let Some(release) = stack.and_then(|it| it.release.as_ref()) else {
+            return Err(refusal(self.path, "Docker rejects the stack"));
+        };
+        if let Some(reason) = &release.obstacle {
+            return Err(refusal(self.path, reason));
+        }
 
-    // The listing of the steps has the notes itself.
-    let is_listed = stack.is_some_and(|it| it.details.has_steps);
-    let mut notes = if is_listed { Vec::new() } else { release.notes.clone() };
-    let name = path.to_string_lossy();
-    notes.push(match release.steps.len() {
-        0 => format!("{name} has no steps, because nothing would change."),
-        _ if is_listed => format!("{name} has these steps."),
-        count => format!(
-            "To deploy {} in {}, run `sh {}`.",
-            release.label,
-            format_count(count, "step"),
-            shell::argument(&name)
-        ),
-    });
-    Ok(notes)
+        let text = release.script(&directory_of(None)?, &self.reviewed);
+        // Its hashes cover secrets.
+        write::private_verbatim(self.path, &overwrite::with_script_checksum(&text))?;
+
+        // The listing of the steps has the notes itself.
+        let is_listed = stack.is_some_and(|it| it.details.has_steps);
+        let mut notes = if is_listed { Vec::new() } else { release.notes.clone() };
+        let name = self.path.to_string_lossy();
+        notes.push(match release.steps.len() {
+            0 => format!("{name} has no steps, because nothing would change."),
+            _ if is_listed => format!("{name} has these steps."),
+            count => format!(
+                "To deploy {} in {}, run `sh {}`.",
+                release.label,
+                format_count(count, "step"),
+                shell::argument(&name)
+            ),
+        });
+        Ok(notes)
+    }
+}
+
+fn refusal(path: &Path, reason: &str) -> Error {
+    Error::usage(format!("cannot write {}, because {reason}", path_for_display(path)))
 }

@@ -24,6 +24,7 @@ use crate::cli::diff::revision;
 use crate::cli::diff::{earlier_values, operands};
 use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
+use crate::cli::verify::RunningSpecs;
 use crate::cli::{check, choose, live};
 use crate::output::{PlanFormat, in_saved_form};
 
@@ -35,6 +36,8 @@ pub(super) struct Sides {
     pub rest: UnattributedChange,
     /// The files that any stack of the repository has as secrets, if the report shows the lines of configs.
     pub secret_files: Vec<PathBuf>,
+    /// With `--script`, the services of the running swarm.
+    pub running: RunningSpecs,
 }
 
 /// Finds the old and the new version of each stack that `diff` compares. Without a stack on the command line, these are
@@ -83,6 +86,7 @@ pub(super) fn sides(
             one: true,
             rest: UnattributedChange::default(),
             secret_files,
+            running: RunningSpecs::default(),
         });
     }
 
@@ -107,7 +111,8 @@ pub(super) fn sides(
         if pairs.is_empty() && (needs_stack || rest.findings.is_empty()) {
             return Err(check::no_stacks(&args.stack, projects));
         }
-        return Ok(Sides { one: is_named && pairs.len() == 1, pairs, rest, secret_files });
+        let one = is_named && pairs.len() == 1;
+        return Ok(Sides { pairs, one, rest, secret_files, running: RunningSpecs::default() });
     }
 
     if deploys.is_empty() {
@@ -157,7 +162,7 @@ fn choose_stacks(
         deploy.options.requested_flags = args.deploy.flags(args.prune);
         deploy.options.levels.engine = args.engine;
         if args.script.is_some() {
-            *deploy = std::mem::take(deploy).in_steps();
+            *deploy = std::mem::take(deploy).with_release_script();
         }
     }
     args.rules.apply(&mut deploys)?;
@@ -235,7 +240,7 @@ fn against_swarm(
     args: &Arguments,
     global: &GlobalArgs,
 ) -> Result<Sides, Error> {
-    let old = read_swarm_as_old_side(&mut deploys, args, global)?;
+    let (old, running) = read_swarm_as_old_side(&mut deploys, args, global)?;
     // A running manager can also look up images, which shows whether a tag has moved.
     if let OldSideSource::Live(_, swarm) = &old {
         let manager = (args.live.engine.target()?, swarm.shown.clone());
@@ -261,6 +266,7 @@ fn against_swarm(
         one,
         rest: UnattributedChange::default(),
         secret_files: Vec::new(),
+        running,
     })
 }
 
@@ -288,12 +294,12 @@ fn split_words(args: &Arguments) -> Result<(Option<&Path>, &[PathBuf]), Error> {
 }
 
 /// Reads the swarm that `diff` compares with: the file of `--snapshot`, or else the running one. Its nodes replace the
-/// inventory of each deploy, except that `--nodes` wins over a snapshot.
+/// inventory of each deploy, except that `--nodes` wins over a snapshot. Also returns [`Sides::running`].
 fn read_swarm_as_old_side(
     deploys: &mut [StackDeploy],
     args: &Arguments,
     global: &GlobalArgs,
-) -> Result<OldSideSource, Error> {
+) -> Result<(OldSideSource, RunningSpecs), Error> {
     let _phase = Phase::start("reading the swarm");
 
     if let Some(path) = &args.snapshot {
@@ -307,7 +313,10 @@ fn read_swarm_as_old_side(
             }
             deploy.swarm.nodes = Some(args.stack.nodes.as_ref().unwrap_or(path).clone());
         }
-        return Ok(OldSideSource::Snapshot(Arc::new(snapshot), path.clone()));
+        return Ok((
+            OldSideSource::Snapshot(Arc::new(snapshot), path.clone()),
+            RunningSpecs::default(),
+        ));
     }
 
     let mut snapshot = match live::snapshot(&args.live.engine, global) {
@@ -326,6 +335,10 @@ fn read_swarm_as_old_side(
 
     // Sort the lists, so that the report does not depend on the order in which the Engine has sent them.
     snapshot.sort();
+    let running = match &snapshot.services {
+        Some(services) if args.script.is_some() => RunningSpecs::of(services),
+        _ => RunningSpecs::default(),
+    };
     let proxies = RunningProxies::of_snapshot(&snapshot);
     let state = if args.stack.show_secrets {
         RealSwarm::as_it_is(&snapshot, snapshot.source.clone())
@@ -338,5 +351,5 @@ fn read_swarm_as_old_side(
     for deploy in deploys {
         deploy.swarm.live = Some(Arc::clone(&swarm));
     }
-    Ok(OldSideSource::Live(Arc::new(snapshot), Arc::new(state)))
+    Ok((OldSideSource::Live(Arc::new(snapshot), Arc::new(state)), running))
 }

@@ -21,6 +21,7 @@ use crate::analysis::suppressions::{
     self, SuppressedFindings, classify_unused, directives, take_refused,
 };
 use crate::analysis::unparsed::UnparsedLines;
+use crate::analysis::value_origin::VariableOrigins;
 use crate::analysis::{
     PreparedDeploy, Request, cluster_rules, debug_log, manual_changes, merge_by_cause, policy,
     private_text,
@@ -310,7 +311,9 @@ impl<'a> Trial<'a, '_> {
         // Stage 4: apply the ignore comments. This can add findings, such as `unused-ignore`.
         let SuppressedFindings { all: silenced, unnamed_impacts } =
             self.apply_comments(&mut findings, &unparsed, &stack_assumptions);
-        rules::offer_partial_releases(&mut findings, stack);
+        let label =
+            prepared.context.variable_origins.and_then(VariableOrigins::label_of_environment);
+        rules::offer_partial_releases(&mut findings, stack, label.as_deref());
 
         // Stage 5: give each finding the identity by which it is recognized in another commit, and sort the list.
         let findings = identify(findings, stack, sources, environment);

@@ -11,6 +11,7 @@ use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::analysis::prepare::DeployContext;
+use crate::rules::shared::removal::heirs;
 
 /// Returns the names of the services that are gone when Docker starts to create and update those of `specs`.
 /// Those of its running `twin` count as gone, because the deploy probably replaces them.
@@ -27,6 +28,16 @@ pub(super) fn removed_services(
     let mut removed: BTreeSet<_> = of_other_stacks.map(str::to_owned).collect();
     if clearance != ServiceRemoval::Nothing {
         removed.extend(clearance.removed(services_of(context.request.stack_name, cluster), specs));
+    }
+
+    // A release script prunes last, so a service keeps its room unless a new one needs its port or its storage.
+    let prunes_last = clearance == ServiceRemoval::Prune && specs.facts.is_in_steps;
+    if prunes_last && let Some(running) = cluster.running.as_ref().filter(|it| it.is_real_swarm()) {
+        for (name, service) in running.services_of(context.request.stack_name) {
+            if removed.contains(name) && heirs(&service.spec, specs, running).is_empty() {
+                removed.remove(name);
+            }
+        }
     }
     removed
 }

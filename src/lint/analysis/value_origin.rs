@@ -34,6 +34,9 @@ pub trait VariableOrigins: Sync {
     /// Reads the env files, and returns the location of each variable that gets its final value from one of them.
     fn env_file_locations(&self) -> BTreeMap<String, EnvFileLocation>;
 
+    /// Returns the label that selects these values, such as `shop (production)`, if several deploys have the stack's name.
+    fn label_of_environment(&self) -> Option<String>;
+
     /// Whether the shell that runs this program sets a variable.
     fn is_from_shell(&self, name: &str) -> bool;
 

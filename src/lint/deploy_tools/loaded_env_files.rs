@@ -29,8 +29,6 @@ pub struct LoadedFile {
     pub keeps_cr: bool,
     /// Whether quotes around a value would become a part of it.
     pub keeps_quotes: bool,
-    /// Whether it reaches the shell through more than the usual filters, which only drop comments, quotes and CRs.
-    pub has_own_filter: bool,
     /// The first line, counted from 1, that may set variables in a way that is not followed.
     pub unread_line: Option<usize>,
 }
@@ -88,7 +86,7 @@ impl EnvLoadings {
     }
 
     /// Combines two ways through a deploy. An absent file that only one loads is optional if the script tests whether it
-    /// exists. Otherwise it depends on something unknown, such as the environment, and no other shell may load it.
+    /// exists. Otherwise it depends on something unknown, such as the environment.
     pub fn merge(&mut self, other: &Self) {
         let certain =
             |all: &Self| all.0.iter().filter(|it| it.need() != FileNeed::Optional).count();
@@ -129,6 +127,23 @@ impl EnvLoadings {
             .filter_map(EnvLoading::file)
     }
 
+    /// Returns those of the [`Self::absent_files`] without which the deploy doesn't go on.
+    pub fn required_absent_files(&self) -> impl Iterator<Item = &LoadedFile> {
+        let required = self.0.iter().filter(
+            |it| matches!(it, EnvLoading::Absent { need, .. } if *need != FileNeed::Optional),
+        );
+        required.filter_map(EnvLoading::file)
+    }
+
+    /// Whether variables may come from somewhere that we cannot read, such as a secrets manager. `has_unnamed_variables`
+    /// says that the deploy exports more than the names that are known.
+    pub fn has_unknown_source(&self, has_unnamed_variables: bool) -> bool {
+        let exports_absent_file =
+            |it: &EnvLoading| matches!(it, EnvLoading::Absent { exports_all: true, .. });
+        self.0.contains(&EnvLoading::Unknown)
+            || (has_unnamed_variables && !self.0.iter().any(exports_absent_file))
+    }
+
     /// Whether the file at the path `later` is loaded after that at `earlier`.
     pub fn has_in_order(&self, earlier: &str, later: &str) -> bool {
         let position = |path: &str| {
@@ -143,10 +158,8 @@ impl EnvLoadings {
 pub struct LoadedEnvFiles {
     /// The files of the repository that were read, including libraries of shell functions.
     pub files: Vec<LoadedFile>,
-    /// How the deploy loads its variables, in order. A release script repeats this to get the same values.
+    /// How the deploy loads its variables, in order.
     pub sequence: EnvLoadings,
-    /// The literals that a script assigns before it loads an absent file, which can replace them or refer to them.
-    pub earlier_literals: BTreeMap<String, String>,
     /// The variables that reach Docker, each with the path of its file and its value.
     pub values: BTreeMap<String, (String, UnexpandedValue)>,
 }
@@ -167,7 +180,6 @@ impl LoadedEnvFiles {
         }
         self.add_files(&other.files);
         self.sequence.merge(&other.sequence);
-        self.earlier_literals.retain(|name, it| other.earlier_literals.get(name) == Some(it));
     }
 
     /// Adds the files that are not listed yet.
@@ -191,13 +203,6 @@ impl LoadedFile {
     /// Describes a file that is read completely, and without its CRs.
     pub fn new(path: &str, syntax: EnvFileSyntax) -> Self {
         let keeps_quotes = syntax == EnvFileSyntax::Lines;
-        Self {
-            path: path.to_owned(),
-            syntax,
-            keeps_cr: false,
-            keeps_quotes,
-            has_own_filter: false,
-            unread_line: None,
-        }
+        Self { path: path.to_owned(), syntax, keeps_cr: false, keeps_quotes, unread_line: None }
     }
 }

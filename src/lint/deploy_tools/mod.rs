@@ -131,8 +131,8 @@ pub enum ReleaseMode {
     AtOnce,
     /// The deploy command in the repository is `diff --script`.
     StepsOfDeployCommand,
-    /// The user passed `--script`, although the repository deploys with another command.
-    StepsOnRequest,
+    /// This run has `--script`, whichever command the repository has.
+    StepsOfThisRun,
 }
 
 /// A removal of the whole stack that precedes its deploy in the same run.

@@ -200,6 +200,7 @@ pub static BUILT_IN: &[Rule] = &[
     folder!(compose::merge_loses_entry),
     entry!(compose::merge_tag_ignored),
     entry!(yaml::merged_mapping_replaced),
+    entry!(rollout::migration_still_runs),
     entry!(placement::min_available_policy),
     refusal!(MISSING_EXTERNAL_CONFIG),
     refusal!(MISSING_EXTERNAL_NETWORK),

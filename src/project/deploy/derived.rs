@@ -7,7 +7,7 @@ use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::unknown::{UnknownDeployInputs, UnknownDeployment};
 use swarm_plan_lint::analysis::settings::Levels;
-use swarm_plan_lint::deploy_tools::ReleaseMode;
+use swarm_plan_lint::deploy_tools::{ReleaseMode, Tool};
 
 use crate::deploy::lookups::ImageLookups;
 use crate::deploy::{DeploySource, InputError, RunOptions, StackDeploy, full_path};
@@ -69,20 +69,48 @@ impl StackDeploy {
         self
     }
 
-    /// Deploys the services in the steps of a safe order.
-    pub fn in_steps(mut self) -> Self {
+    /// Deploys with the script that this run writes. It stands where `docker stack deploy` stood, so it has the variables
+    /// of this shell.
+    pub fn with_release_script(mut self) -> Self {
+        self.options.has_only_given_variables = true;
         let method = &mut self.own_source().method;
         method.waits_for_tasks = false;
-        if method.release == ReleaseMode::AtOnce {
-            method.release = ReleaseMode::StepsOnRequest;
+        method.release = ReleaseMode::StepsOfThisRun;
+        if !self.is_deployed_by_script() {
+            return self;
         }
-        self
+
+        // This run is the deploy. What precedes it in its script has happened, and other commands don't count.
+        self.options.strict = true;
+        let method = &mut self.own_source().method;
+        method.tool = Some(Tool::Docker);
+        method.pipeline = None;
+        method.removal = None;
+        method.working_dir = None;
+        method.interpolates_twice = false;
+        self.with_known_inputs()
+    }
+
+    /// Returns a copy without the variables that discovery has found in scripts and in the env files that they load.
+    pub(super) fn without_discovered_variables(&self) -> Self {
+        let mut deploy = self.clone();
+        deploy.options.has_only_given_variables = false;
+        let source = deploy.own_source();
+        source.sourced_env_files.clear();
+        source.deploy_time_variables = DeployTimeVariables::default();
+        source.unknown.variables = false;
+        source.method.variables.clone_from(&source.listed_variables);
+        source.method.loaded_env_files = Arc::default();
+        source.method.absent_env_files.clear();
+        source.method.lost_variables.clear();
+        deploy
     }
 
     /// Reads the env files that the deploy loads and the repository lacks, as the deploy would on this machine.
     pub fn with_absent_env_files(mut self) -> Self {
         self.options.reads_absent_env_files = true;
-        self.own_source().deploy_time_variables.others = self.has_unknown_source_of_variables();
+        let DeploySource { method, deploy_time_variables: given, .. } = self.own_source();
+        given.others = method.loaded_env_files.sequence.has_unknown_source(given.others);
         self
     }
 
@@ -147,9 +175,7 @@ impl StackDeploy {
         used.method.builds.networks.retain(|it| may_use(&it.name));
         used.method.builds.network_volumes.retain(|it| may_use(&it.name));
         used.method.builds.recreated.retain(|it| may_use(&it.name));
-        let loaded = Arc::make_mut(&mut used.method.loaded_env_files);
-        loaded.values.retain(|name, _| may_use(name));
-        loaded.earlier_literals.retain(|name, _| may_use(name));
+        Arc::make_mut(&mut used.method.loaded_env_files).values.retain(|name, _| may_use(name));
 
         // These describe all scripts of the repository. They can change a stack's findings, but not its specs.
         used.method.builds.all = Arc::default();

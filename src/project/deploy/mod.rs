@@ -10,7 +10,8 @@
 //! Start with [`StackDeploy`] and its parts: `source`, `options` and `swarm_context`. From there:
 //!
 //! - `read`, `variables` and `lookups` read the inputs, and `inputs` passes them to the analysis.
-//! - `step_variables` finds what a shell has to do to give a step of a release the variables of the deploy.
+//! - `step_variables` says where the steps of a release get their variables, and `outside_deploy` notices a shell that
+//!   lacks those of the deploy.
 //! - `environments` decides which of the environments of a stack a running swarm has.
 //! - `neighbors`, `footprint` and `shared_simulation` link the stacks of one swarm.
 //! - `report` checks the stacks of a repository, and `judged_swarm` judges those of a swarm for `plan` and `ports`.
@@ -36,6 +37,7 @@ pub mod lookups;
 pub mod neighbors;
 mod old_side;
 mod options;
+pub mod outside_deploy;
 pub mod outside_values;
 mod parse_cache;
 mod parser_limits;
@@ -205,6 +207,11 @@ impl StackDeploy {
             return None;
         }
         self.source.origin.as_ref().and_then(deployed_by)
+    }
+
+    /// Whether a command of the repository deploys the stack with `diff --script`.
+    pub fn is_deployed_by_script(&self) -> bool {
+        self.source.exports.iter().any(|it| it.writes_script)
     }
 
     /// Whether the settings list it, and no known command deploys it.

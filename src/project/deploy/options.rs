@@ -31,6 +31,8 @@ pub struct RunOptions {
     pub strict: bool,
     /// Whether all env files that the deploy loads are read from this machine, even those that the repository lacks.
     pub reads_absent_env_files: bool,
+    /// Whether values come only from the shell, the named env files and the settings, and none from a deploy script.
+    pub has_only_given_variables: bool,
     /// Whether an unset variable is unknown even in strict mode, because the question is about a deploy that ran elsewhere.
     pub is_deployed_elsewhere: bool,
     /// The env files whose values are shown even if Git ignores them, because the user has asked to print them.

@@ -12,8 +12,8 @@ use swarm_plan_lint::deploy_tools::{DeployMethod, Tool};
 
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::{
-    DeployEnvironment, DeployEvidence, DeployId, DeployRoute, DeployedNames, Origin, Project,
-    ProjectSettings, Qualifier, RepositoryOverview, StackDefinition,
+    CommandExports, DeployEnvironment, DeployEvidence, DeployId, DeployRoute, DeployedNames,
+    Origin, Project, ProjectSettings, Qualifier, RepositoryOverview, StackDefinition,
 };
 use crate::repository::disk;
 
@@ -53,6 +53,8 @@ pub struct DeploySource {
     pub method: DeployMethod,
     /// The ways in which the repository deploys the stack.
     pub routes: Vec<DeployRoute>,
+    /// What each of those ways exports.
+    pub exports: Vec<Arc<CommandExports>>,
     /// The files of its repository, and those that the scripts read.
     pub overview: Arc<RepositoryOverview>,
     /// Whether the search has found other stacks too.
@@ -75,7 +77,9 @@ pub struct DeploySource {
     pub unknown: UnknownDeployInputs,
     /// What the settings say happens to the files. It also holds if all inputs are known.
     pub rendering: RenderingSettings,
-    /// The inventory that the stack's entry in the settings names.
+    /// The `variables` of the stack's entry in the settings. They are among those of `method` too.
+    pub listed_variables: BTreeMap<String, String>,
+    /// The inventory that this entry names.
     pub listed_nodes: Option<ListedNodes>,
     /// The value of `strict` in that entry.
     pub listed_strict: Option<bool>,
@@ -125,6 +129,7 @@ impl DeploySource {
             root: project.root.clone(),
             method: facts.method,
             routes: facts.routes,
+            exports: facts.exports,
             overview: Arc::clone(&project.overview),
             has_other_stacks: project.stacks.len() > 1,
             is_settled_by_tool: facts.is_settled_by_tool,
@@ -153,7 +158,8 @@ impl DeploySource {
             let overrides = settings_entry.deploy;
             method.tool = overrides.tool.or(method.tool);
             method.flags = overrides.flags.or(method.flags);
-            method.variables.extend(overrides.variables);
+            source.listed_variables.extend(overrides.variables);
+            method.variables.extend(source.listed_variables.clone());
             source.rendering.rewritten_by = overrides.rewritten_by;
             source.listed_strict = overrides.strict;
             if overrides.strict == Some(false) {

@@ -47,6 +47,13 @@ pub(super) fn of_deploy(
     stack_name: &str,
     workspace: &Workspace,
 ) -> Result<(Environment, Vec<FileGap>), InputError> {
+    if deploy.options.has_only_given_variables {
+        // The shell has probably loaded the ignored files, so their values are still masked.
+        let ignored = in_files(&ignored_env_files(deploy, &*workspace.files), deploy, workspace);
+        ignored.values().for_each(|value| stream::add_loaded_value(value));
+        return of_deploy(&deploy.without_discovered_variables(), stack_name, workspace);
+    }
+
     let mut unread_lines = Vec::new();
     let mut environment =
         merge_variables(&deploy.source.sourced_env_files, deploy, workspace, &mut unread_lines)?;
@@ -369,6 +376,10 @@ impl VariableOrigins for DeployInputs {
         locations
     }
 
+    fn label_of_environment(&self) -> Option<String> {
+        self.deploy.source.qualifier.is_some().then(|| self.deploy.label())
+    }
+
     fn is_from_shell(&self, name: &str) -> bool {
         of_process().contains_key(name) || self.deploy.source.shell_values.contains_key(name)
     }
@@ -388,6 +399,8 @@ impl VariableOrigins for DeployInputs {
 
     fn public_variables(&self, origin: TextOrigin) -> Environment {
         let mut deploy = self.deploy.without_nodes();
+        // A value that Git has is public, even if it arrives through the shell.
+        deploy.options.has_only_given_variables = false;
         if origin != TextOrigin::Files {
             deploy = deploy.with_committed_values(self.tree());
         }
@@ -466,7 +479,9 @@ pub(super) fn ignored_env_files(deploy: &StackDeploy, files: &dyn Files) -> Vec<
         text(path, files).inspect_err(|error| error.log("skipping a Git-ignored env file")).is_ok()
     };
     if deploy.options.reads_absent_env_files && !deploy.source.method.is_rendered_by_compose() {
-        return deploy.absent_env_files().filter(|it| is_readable(it)).collect();
+        let absent = deploy.source.method.loaded_env_files.sequence.absent_files();
+        let paths = absent.map(|it| deploy.source.root.join(&it.path));
+        return paths.filter(|it| is_readable(it)).collect();
     }
     if deploy.swarm.live.is_none() && !deploy.options.strict {
         return Vec::new();

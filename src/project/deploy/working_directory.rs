@@ -3,14 +3,14 @@
 //! A script that runs `cd web` before it deploys gives Docker that directory, wherever swarm-plan runs.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use swarm_plan_core::stack::environment::Environment;
 
-use crate::deploy::{DeploySource, StackDeploy};
+use crate::deploy::{DeploySource, StackDeploy, full_path};
 use crate::repository::disk::normalize_path;
 
-pub(super) const VARIABLE: &str = "PWD";
+const VARIABLE: &str = "PWD";
 
 /// The directory in which the deploy command runs.
 pub(super) enum WorkingDirectory {
@@ -18,6 +18,16 @@ pub(super) enum WorkingDirectory {
     OfProcess,
     Known(PathBuf),
     Unknown,
+}
+
+impl StackDeploy {
+    /// Returns the absolute directory in which its deploy commands run, unless that is the current one.
+    pub fn other_working_directory(&self) -> Option<PathBuf> {
+        match WorkingDirectory::of_commands(&self.source) {
+            WorkingDirectory::Known(path) if path != full_path(Path::new(".")) => Some(path),
+            _ => None,
+        }
+    }
 }
 
 impl WorkingDirectory {
@@ -35,7 +45,7 @@ impl WorkingDirectory {
     }
 
     /// Returns the directory that the deploy commands of a repository run in.
-    pub(super) fn of_commands(source: &DeploySource) -> Self {
+    fn of_commands(source: &DeploySource) -> Self {
         let mut directories = source.routes.iter().map(|it| it.directory.as_ref());
         match directories.next().flatten() {
             Some(first) if directories.all(|it| it == Some(first)) => {

@@ -1,18 +1,16 @@
 //! Puts each step of a release into words and into commands.
 
-use std::path::PathBuf;
-
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::swarm::spec::ServiceSpec;
-use swarm_plan_lint::deploy_tools::DeployFlags;
 use swarm_plan_lint::deploy_tools::command::{SOME_STACK, SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::deploy_tools::{DeployFlags, ResolveImage};
 use swarm_plan_lint::rules::advice::SuggestedAction;
 use swarm_plan_lint::rules::framework::finding::DataDestination;
 use swarm_plan_lint::rules::shared::restores::Restore;
 
 use crate::review::release::steps::Step;
 use crate::review::release::variables::HOST_VARIABLE;
-use crate::review::release::{ReleaseFacts, ReleaseStep, StepAction, StepCommand};
+use crate::review::release::{ReleaseFacts, ReleaseStep, StepAction, StepCommand, Verification};
 
 /// Words the steps of one release.
 pub(super) struct CommandWriter<'a> {
@@ -55,11 +53,15 @@ impl<'a> CommandWriter<'a> {
         let specs = self.facts.diff.specs;
         let name_of = |key: &str| specs.services.get(key).map_or(key, |it| &it.name).to_owned();
         let shown_key = |key: &&str| specs.facts.shown_key(&name_of(key), key).to_owned();
+        let shown_keys = |keys: &[&str]| keys.iter().map(shown_key).collect::<Vec<_>>().join(", ");
+        let names_of = |keys: &[&str]| keys.iter().map(|it| name_of(it)).collect();
         let (action, services, text) = match step {
             Step::Deploy(keys) => {
-                let shown: Vec<_> = keys.iter().map(shown_key).collect();
-                let names = keys.iter().map(|it| name_of(it)).collect();
-                (StepAction::Deploy, names, format!("deploy {}", shown.join(", ")))
+                (StepAction::Deploy, names_of(keys), format!("deploy {}", shown_keys(keys)))
+            }
+            Step::RenewLogins(keys) => {
+                let text = format!("renew the registry login of {}", shown_keys(keys));
+                (StepAction::Renew, names_of(keys), text)
             }
             Step::Wait(restore) => {
                 (StepAction::Wait, vec![name_of(&restore.service)], self.instruction(restore))
@@ -70,8 +72,9 @@ impl<'a> CommandWriter<'a> {
                 (StepAction::Remove, names, text)
             }
         };
-        let services = services.iter().map(|it| specs.facts.shown_name(it).to_owned()).collect();
-        ReleaseStep { action, services, text, commands: Vec::new() }
+        let shown = services.iter().map(|it| specs.facts.shown_name(it).to_owned()).collect();
+        let changed_services = if action == StepAction::Wait { Vec::new() } else { services };
+        ReleaseStep { action, services: shown, text, commands: Vec::new(), changed_services }
     }
 
     /// Says what to restore, and where.
@@ -93,47 +96,67 @@ impl<'a> CommandWriter<'a> {
         format!("restore the data of {service} {place}{old_files}{condition}")
     }
 
-    /// Gives the `worded` form of each of the `steps` its commands. `config` reads the `env_files` itself.
-    pub(super) fn add_commands(
-        &self,
-        steps: &[Step],
-        env_files: &[PathBuf],
-        worded: &mut [ReleaseStep],
-    ) {
-        for (step, worded) in steps.iter().zip(worded) {
-            worded.commands = match step {
-                Step::Deploy(keys) => vec![self.deploy(keys, env_files)],
-                Step::Wait(_) => Vec::new(),
-                Step::Remove { specs, seconds, .. } => {
-                    let names: Vec<_> = specs.iter().map(|it| it.name.as_str()).collect();
-                    let wait = seconds.map(|it| format!("sleep {it}"));
-                    self.removal(&names).into_iter().chain(wait).map(StepCommand::from).collect()
-                }
-            };
+    /// Returns the commands of a `step`.
+    pub(super) fn commands(&self, step: &Step) -> Vec<StepCommand> {
+        // With `--prune`, Docker would remove all other services.
+        let flags = DeployFlags { prune: None, ..self.facts.inputs.deploy.flags() };
+        match step {
+            Step::Deploy(keys) => {
+                // `watch` reads the Docker socket too, so it needs the same rights as the deploy that it starts.
+                let watch = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch")
+                    .behind(self.sudo);
+                vec![self.with_stack_file(keys, format!("{watch} -- {}", self.deploy(flags)))]
+            }
+            Step::RenewLogins(keys) => {
+                // A new lookup could replace the tasks, and nothing would wait for them.
+                let never = flags.resolve_image.filter(|it| *it == ResolveImage::Never);
+                let flags =
+                    DeployFlags { resolve_image: never.or(Some(ResolveImage::Changed)), ..flags };
+                vec![self.with_stack_file(keys, self.deploy(flags).behind(self.sudo).into())]
+            }
+            Step::Wait(_) => Vec::new(),
+            Step::Remove { specs, seconds, .. } => {
+                let names: Vec<_> = specs.iter().map(|it| it.name.as_str()).collect();
+                let wait = seconds.map(|it| format!("sleep {it}"));
+                self.removal(&names).into_iter().chain(wait).map(StepCommand::from).collect()
+            }
         }
     }
 
-    /// Returns the command that deploys the services with these `keys`, and waits for them.
-    fn deploy(&self, keys: &[&str], env_files: &[PathBuf]) -> StepCommand {
-        let deploy = &self.facts.inputs.deploy;
-        let name = (!self.is_name_guessed).then_some(self.facts.diff.name);
-        let print = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "config")
-            .stack_files(&deploy.source.files)
-            .env_files(env_files)
-            .option("--only", &keys.join(","))
-            .arguments(name);
-
-        // With `--prune`, Docker would remove all other services.
-        let flags = DeployFlags { prune: None, ..deploy.flags() };
+    /// Returns the command that deploys the stack file on its standard input.
+    fn deploy(&self, flags: DeployFlags) -> SuggestedCommand {
         let docker = SuggestedCommand::deploy(self.swarm, flags).text("-c -");
-        let docker = match name {
-            Some(name) => docker.argument(name),
-            None => docker.text(SOME_STACK),
-        };
-        // `watch` reads the Docker socket too, so it needs the same rights as the deploy that it starts.
-        let watch =
-            SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch").behind(self.sudo);
-        StepCommand { input: Some(print.into()), text: format!("{watch} -- {docker}") }
+        if self.is_name_guessed {
+            docker.text(SOME_STACK)
+        } else {
+            docker.argument(self.facts.diff.name)
+        }
+    }
+
+    /// Gives a `command` a stack file that has only the services with these `keys`.
+    fn with_stack_file(&self, keys: &[&str], command: String) -> StepCommand {
+        let print = self
+            .reading_stack("config")
+            .option("--only", &keys.join(","))
+            .arguments((!self.is_name_guessed).then_some(self.facts.diff.name));
+        StepCommand { input: Some(print.into()), text: command }
+    }
+
+    /// Starts the command of swarm-plan with this `name`, which reads the files of the stack.
+    fn reading_stack(&self, name: &'static str) -> SuggestedCommand {
+        let source = &self.facts.inputs.deploy.source;
+        SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, name)
+            .stack_files(&source.files)
+            .env_files(&source.env_files)
+    }
+
+    /// Returns the commands with which a script verifies that its review still holds.
+    pub(super) fn verification(&self) -> Verification {
+        Verification {
+            stack: self.reading_stack("verify-stack").option("--stack", self.facts.diff.name),
+            // `sudo` would drop the variables, so the stack is read without it.
+            swarm: SuggestedCommand::reading_swarm(self.swarm, "verify-swarm").behind(self.sudo),
+        }
     }
 
     /// Returns the command that removes the services with these `names`, if there are any.

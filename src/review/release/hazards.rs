@@ -6,8 +6,9 @@ use swarm_plan_core::cluster::running::VersionState;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, RetryKind};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::shared_paths::SharedPaths;
-use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use swarm_plan_lint::rules::advice::force_restart_advice;
+use swarm_plan_lint::rules::interrupted_migrations;
 use swarm_plan_lint::rules::shared::order::Dependencies;
 use swarm_plan_lint::rules::shared::removal::takes_own_storage;
 
@@ -22,6 +23,7 @@ pub(super) fn find(updated: &BTreeSet<&str>, facts: ReleaseFacts) -> Option<Stri
     let failing = failing_version(diff).filter(|_| script_swarm.is_none());
     failing
         .or_else(|| unfinished_migration(updated, diff, dependencies, swarm, shared_paths))
+        .or_else(|| running_migration(facts, swarm))
         .or_else(|| member_that_stays_down(diff, dependencies))
         .or_else(|| second_writer(diff))
 }
@@ -80,6 +82,16 @@ fn unfinished_migration(
             _ => None,
         }
     })
+}
+
+/// Finds a migration that a step would stop halfway.
+fn running_migration(facts: ReleaseFacts, swarm: &SwarmSelection) -> Option<String> {
+    let change = interrupted_migrations(facts.diff, &facts.change.prepared.stack).next()?;
+    Some(format!(
+        "the migration {} still runs: wait until it has ended, or end it with `{}`",
+        facts.diff.specs.facts.shown_name(&change.name),
+        SuggestedCommand::remove_service(swarm, &change.name, None)
+    ))
 }
 
 fn member_that_stays_down(diff: &Diff, dependencies: &Dependencies) -> Option<String> {

@@ -14,6 +14,7 @@ mod steps;
 mod variables;
 
 pub(super) use hazards::is_down;
+pub(crate) use script::ReviewHashes;
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -21,7 +22,7 @@ use std::fmt;
 use serde::Serialize;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
-use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use swarm_plan_lint::masking::mask::Mask;
 use swarm_plan_lint::rules::shared::order::Dependencies;
 use swarm_plan_project::change::reportable::ReportableChange;
@@ -34,7 +35,7 @@ use crate::review::release::commands::CommandWriter;
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 pub(crate) struct Release {
-    /// The shell commands that give the steps the variables of the deploy.
+    /// The shell commands that precede the steps. They require the variables of the review, or set them.
     pub variables: Vec<String>,
     /// The steps, in order. Each may only start once the one before it has succeeded.
     pub steps: Vec<ReleaseStep>,
@@ -50,6 +51,16 @@ pub(crate) struct Release {
     /// Whether the commands have the variable `STACK`, because the name of the stack is a guess.
     #[serde(skip)]
     has_stack_placeholder: bool,
+    /// `None` if the steps have no commands.
+    #[serde(skip)]
+    verification: Option<Verification>,
+}
+
+/// The commands that compare the present with the review, so far without the hashes to expect.
+#[derive(Clone, Debug)]
+struct Verification {
+    stack: SuggestedCommand,
+    swarm: SuggestedCommand,
 }
 
 /// One step of a release.
@@ -64,6 +75,9 @@ pub(crate) struct ReleaseStep {
     /// Its shell commands, in order. Empty if it waits for a person.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
     pub commands: Vec<StepCommand>,
+    /// The real names of the services that it deploys or removes.
+    #[serde(skip)]
+    changed_services: Vec<String>,
 }
 
 /// What a step of a release does.
@@ -77,6 +91,8 @@ pub(crate) enum StepAction {
     Wait,
     /// It removes services that have left the stack file.
     Remove,
+    /// It gives unchanged services the current registry login.
+    Renew,
 }
 
 /// A shell command of a step.
@@ -134,8 +150,11 @@ impl Release {
         release.obstacle = obstacle::find(&variables, facts);
         if release.obstacle.is_none() {
             release.notes.extend(variables::note(&variables));
-            release.variables = variables::commands(&variables, writer.needs_host_variable);
-            writer.add_commands(&steps, &variables.named_files, &mut release.steps);
+            release.variables = variables::commands(&variables, writer.needs_host_variable, facts);
+            release.verification = Some(writer.verification());
+            for (step, worded) in steps.iter().zip(&mut release.steps) {
+                worded.commands = writer.commands(step);
+            }
         }
         release
     }

@@ -21,7 +21,7 @@ pub(super) fn of_steps(steps: &[Step], facts: ReleaseFacts) -> Vec<String> {
             Step::Remove { specs, is_for_heir, .. } => {
                 notes.extend(specs.iter().filter_map(|it| cost_of_removal(it, *is_for_heir, facts.diff)));
             }
-            Step::Deploy(_) | Step::Wait(_) => {}
+            Step::Deploy(_) | Step::RenewLogins(_) | Step::Wait(_) => {}
         }
     }
     notes.extend(members_without_check(facts));

@@ -1,14 +1,16 @@
 //! Finds the reasons for which the commands of a release would not do what the real deploy does.
 
+use std::sync::Arc;
+
 use swarm_plan_lint::deploy_tools::Tool;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_project::deploy::step_variables::StepVariables;
-use swarm_plan_project::deploy::{StackDeploy, is_stdin};
+use swarm_plan_project::deploy::{DeploySource, StackDeploy, is_stdin, relativize_path};
 use swarm_plan_project::repository::discovery::Origin;
 use swarm_plan_project::repository::disk::{is_handed_over, path_for_display};
 
 use crate::review::release::ReleaseFacts;
-use crate::review::release::variables::HOST_VARIABLE;
+use crate::review::release::variables::{HOST_VARIABLE, is_secret};
 use crate::review::text::join_abbreviated;
 
 /// Returns the first reason, as a clause that follows "because".
@@ -18,7 +20,8 @@ use crate::review::text::join_abbreviated;
 pub(super) fn find(variables: &StepVariables, facts: ReleaseFacts) -> Option<String> {
     let deploy = &facts.inputs.deploy;
     let script = deploy.script().unwrap_or("its deploy");
-    if let Some(action) = unrepeatable_action(facts) {
+    let is_the_deploy = facts.script_swarm.is_some() && deploy.is_deployed_by_script();
+    if !is_the_deploy && let Some(action) = unrepeatable_action(facts) {
         return Some(format!("{script} {action}"));
     }
     let mut files = deploy.source.files.iter().chain(&deploy.source.env_files);
@@ -26,29 +29,53 @@ pub(super) fn find(variables: &StepVariables, facts: ReleaseFacts) -> Option<Str
         return Some("a pipe can be read only once".to_owned());
     }
 
-    // A script promises to deploy what was reviewed.
-    let swarm = facts.script_swarm?;
-    if let Some(directory) = &variables.other_directory {
-        let directory = path_for_display(directory);
+    let Some(swarm) = facts.script_swarm else {
+        let names = Vec::from_iter(&variables.set_by_deploy);
+        return (!names.is_empty()).then(|| {
+            format!(
+                "{script} can set {}; to deploy in steps, put `diff --live --script` in place of its deploy line",
+                join_abbreviated(&names)
+            )
+        });
+    };
+    let elsewhere = if is_the_deploy { None } else { other_place(script, variables, swarm, facts) };
+    elsewhere
+        .or_else(|| doubt_about_environment(deploy).map(str::to_owned))
+        .or_else(|| variable_out_of_reach(variables))
+}
+
+/// Says that the deploy `script` runs in another directory than this run, or goes to another `swarm`.
+fn other_place(
+    script: &str,
+    variables: &StepVariables,
+    swarm: &SwarmSelection,
+    facts: ReleaseFacts,
+) -> Option<String> {
+    let uses_directory =
+        variables.from_shell.contains_key("PWD") || variables.missing.contains("PWD");
+    if uses_directory && let Some(directory) = facts.inputs.deploy.other_working_directory() {
+        let directory = path_for_display(&relativize_path(directory));
         return Some(format!(
             "the stack uses PWD, and {script} deploys it from {directory}; run `diff` there"
         ));
     }
+
     // Discovery has seen the variables of committed files, whose swarm is known without reading them.
-    for (name, compared) in [(HOST_VARIABLE, &swarm.host), ("DOCKER_CONTEXT", &swarm.context)] {
-        if facts.inputs.ignored_values.get(name).is_some_and(|it| Some(it) != compared.as_ref()) {
-            return Some(format!(
-                "an env file of {script} selects another swarm with {name}; export that variable"
-            ));
-        }
+    let selections = [(HOST_VARIABLE, &swarm.host), ("DOCKER_CONTEXT", &swarm.context)];
+    let (name, _) = selections.into_iter().find(|(name, compared)| {
+        facts.inputs.ignored_values.get(*name).is_some_and(|it| Some(it) != compared.as_ref())
+    })?;
+    Some(format!("an env file of {script} selects another swarm with {name}; export that variable"))
+}
+
+/// Names the variables that a step would not get, so that the release would end halfway.
+fn variable_out_of_reach(variables: &StepVariables) -> Option<String> {
+    if !variables.missing.is_empty() {
+        let names = join_abbreviated(&Vec::from_iter(&variables.missing));
+        return Some(format!("no value is known for {names}; export a value, which can be empty"));
     }
-    if !variables.overridden.is_empty() {
-        let names = join_abbreviated(&variables.overridden);
-        return Some(format!(
-            "the shell and {script} have different values for {names}; unset the shell's"
-        ));
-    }
-    doubt_about_environment(deploy).map(str::to_owned)
+    let (name, _) = variables.listed.iter().find(|(name, value)| is_secret(name, value))?;
+    Some(format!("it would contain the value of {name} in the settings; move that to an env file"))
 }
 
 /// Returns what the deploy does that the steps cannot.
@@ -89,10 +116,18 @@ fn unrepeatable_action(facts: ReleaseFacts) -> Option<&'static str> {
 
 /// Returns why the compared values might be those of another environment than the swarm's.
 fn doubt_about_environment(deploy: &StackDeploy) -> Option<&'static str> {
+    // The values of a script come from this shell, but those of the settings depend on the entry that was chosen.
+    let has_other_settings = |other: &Arc<DeploySource>| {
+        other.listed_variables != deploy.source.listed_variables
+            || other
+                .env_files
+                .iter()
+                .any(|it| !deploy.source.env_files.contains(&relativize_path(it.clone())))
+    };
     if deploy.swarm.wrong_swarm.is_some() {
         Some("this swarm belongs to another environment")
     } else {
-        (!deploy.swarm.other_environments.is_empty()).then_some(
+        deploy.swarm.other_environments.iter().any(has_other_settings).then_some(
             "several environments have these files; pass the name of one instead of `-c`, or its `--env-file`",
         )
     }

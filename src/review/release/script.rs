@@ -2,91 +2,125 @@
 
 use std::path::Path;
 
+use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::value::shell;
 use swarm_plan_lint::masking::escape::escape_control_chars;
 use swarm_plan_project::repository::discovery::RELEASE_SCRIPT_START;
 
-use crate::review::release::{Release, ReleaseStep, StepAction};
+use crate::review::release::{Release, ReleaseStep, StepAction, Verification};
 
 /// The exit code of a script that waits for a person.
 const WAITING: u8 = 3;
 
-/// Follows the first comment. The directive is for the env files, which `shellcheck` doesn't read, and for quoted names.
-const HEADER: &str = "
+/// Follows the first comment. The directive is for quoted names.
+const HEADER: &str = r#"
 #
 # It replaces only the `docker stack deploy` line of your deploy script. It
 # builds no image, logs in to no registry, and creates no external object.
-# It deploys the stack files as they are when it runs, so run it right away.
-# To start at a later step, pass the number of that step.
+# Before each step, it verifies that the stack and the swarm are as reviewed.
 #
-# shellcheck disable=SC1003,SC1091,SC2013,SC2016
-set -e";
+# shellcheck disable=SC1003,SC2016
+set -e
+
+if [ $# -gt 0 ]; then
+  echo 'This script takes no arguments. To go on with a release, run the' >&2
+  echo 'deploy job again, which reviews what is left.' >&2
+  exit 2
+fi"#;
+
+/// Announces a step, and ends the script after a failed one.
+const FUNCTIONS: &str = r#"begin() {
+  step=$1
+  printf 'Step: %s\n' "$step"
+}
+
+fail() {
+  printf 'Could not %s. Fix the cause, and run the deploy job again.\n' "$step" >&2
+  exit 1
+}"#;
+
+/// The salted hashes of what a review has seen.
+pub(crate) trait ReviewHashes: Sync {
+    /// Returns the hash of what the stack sends.
+    fn of_stack(&self) -> String;
+
+    /// Returns the hash of the running services with these `names`.
+    fn of_services(&self, names: &[&str]) -> String;
+}
 
 impl Release {
-    /// Returns the text of the script at the absolute `path`. The paths in its commands start at `directory`.
-    pub(crate) fn script(&self, path: &Path, directory: &Path) -> String {
+    /// Returns the text of the script. The paths in its commands start at `directory`.
+    pub(crate) fn script(&self, directory: &Path, hashes: &dyn ReviewHashes) -> String {
+        // Only the next review can tell whether a person has done what a stop asks for.
+        let stop = self.steps.iter().position(|it| it.action == StepAction::Wait);
+        let step_count = stop.unwrap_or(self.steps.len());
+
         let mut parts = vec![format!("{RELEASE_SCRIPT_START}{HEADER}")];
         parts.extend(self.notes.iter().map(|it| format!("# {}", escape_control_chars(it))));
-        if self.steps.is_empty() {
-            parts.push(say(&format!("The swarm already runs this version of {}.", self.label)));
-        } else {
-            let own_command = format!("sh {}", shell::word(&path.to_string_lossy()));
-            parts.push(self.functions(&own_command));
+        if let Some(verification) = self.verification.as_ref().filter(|_| step_count > 0) {
+            parts.push(FUNCTIONS.to_owned());
             parts.push(format!("cd {}", shell::word(&directory.to_string_lossy())));
             parts.extend((!self.variables.is_empty()).then(|| self.variables.join("\n")));
-            let steps = self.steps.iter().zip(1..);
-            parts.extend(steps.map(|(step, number)| self.block(step, number, &own_command)));
+            // The hashes are slow on purpose.
+            let indexes = std::iter::once(None).chain((0..step_count).map(Some)).collect();
+            parts.extend(in_parallel(indexes, |index| match index {
+                None => stack_verification(verification, hashes),
+                Some(index) => block(&self.steps[index..], verification, hashes),
+            }));
         }
-        if let Some(command) = &self.removal_afterwards {
-            let sentence = "Services that have left the stack file still run. To remove them, run:";
-            parts.push(format!("{}\n{}", say(sentence), say(&format!("  {command}"))));
-        }
+        parts.push(stop.map_or_else(|| self.ending(), |index| waiting(&self.steps[index])));
         parts.join("\n\n") + "\n"
     }
 
-    /// Returns the lines that read the argument, and the functions that start a step and end a failed one.
-    fn functions(&self, own_command: &str) -> String {
-        let count = self.steps.len();
-        let numbers: Vec<_> = (1..=count).map(|it| it.to_string()).collect();
-        let numbers = numbers.join(" | ");
-        let usage = say(&format!("This release has {}.", format_count(count, "step")));
-        let resume = shell::word(&format!("To go on once that is fixed, run: {own_command}"));
-        format!(
-            r#"first_step=${{1:-1}}
-case $first_step in
-{numbers}) ;;
-*) {usage} >&2; exit 2 ;;
-esac
-
-begin() {{
-  [ "$1" -ge "$first_step" ] || return 1
-  current_step=$1
-  printf 'Step %s of {count}: %s\n' "$1" "$2"
-}}
-
-fail() {{
-  printf 'Step %s has failed. %s %s\n' "$current_step" \
-    {resume} "$current_step" >&2
-  exit 1
-}}"#
-        )
-    }
-
-    /// Returns the lines of the `step` with this `number`.
-    fn block(&self, step: &ReleaseStep, number: usize, own_command: &str) -> String {
-        let mut lines: Vec<_> = step.commands.iter().flat_map(|it| it.lines(" || fail")).collect();
-        if step.action == StepAction::Wait {
-            lines.push(say(&if number == self.steps.len() {
-                "That is the last step.".to_owned()
-            } else {
-                format!("After that, go on with: {own_command} {}", number + 1)
-            }));
-            lines.push(format!("exit {WAITING}"));
+    /// Returns the lines that follow the last step.
+    fn ending(&self) -> String {
+        let mut lines = Vec::new();
+        if let Some(command) = &self.removal_afterwards {
+            lines.push(say(
+                "Services that have left the stack file still run. To remove them, run:",
+            ));
+            lines.push(say(&format!("  {command}")));
         }
-        let text = shell::word(&escape_control_chars(&step.text));
-        format!("if begin {number} {text}; then\n  {}\nfi", lines.join("\n  "))
+        lines.push(say(&match self.steps.len() {
+            0 => format!("Nothing to deploy for {}.", self.label),
+            count => format!("Deployed {} in {}.", self.label, format_count(count, "step")),
+        }));
+        lines.join("\n")
     }
+}
+
+/// Returns the function that ends the script if the stack would send something else than was reviewed.
+fn stack_verification(verification: &Verification, hashes: &dyn ReviewHashes) -> String {
+    let command = verification.stack.clone().option("--hash", &hashes.of_stack());
+    format!("verify_stack() {{\n  {command} || exit 1\n}}")
+}
+
+/// Returns the lines of the first of the `remaining` steps. It verifies the services of all, so that a release which
+/// cannot finish ends as early as possible.
+fn block(
+    remaining: &[ReleaseStep],
+    verification: &Verification,
+    hashes: &dyn ReviewHashes,
+) -> String {
+    let step = &remaining[0];
+    let names: Vec<_> =
+        remaining.iter().flat_map(|it| &it.changed_services).map(String::as_str).collect();
+    let verify_swarm =
+        verification.swarm.clone().option("--hash", &hashes.of_services(&names)).arguments(&names);
+
+    let mut lines = vec![
+        "verify_stack".to_owned(),
+        format!("{verify_swarm} || exit 1"),
+        format!("begin {}", shell::word(&escape_control_chars(&step.text))),
+    ];
+    lines.extend(step.commands.iter().flat_map(|it| it.lines(" || fail")));
+    lines.join("\n")
+}
+
+/// Returns the lines that tell a person what to do at a `stop`, and end the script.
+fn waiting(stop: &ReleaseStep) -> String {
+    format!("{}\nexit {WAITING}", say(&format!("Now {}.", stop.text)))
 }
 
 /// Returns the command that prints a `text` as it is. `echo` would interpret backslashes.

@@ -4,6 +4,9 @@ use std::collections::BTreeSet;
 use std::iter::once;
 
 use rustc_hash::FxHashMap;
+use swarm_plan_core::cluster::UpdateState;
+use swarm_plan_core::cluster::running::RunningService;
+use swarm_plan_core::image::{image_repository_name, is_official};
 use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_lint::rules::RuleTopic;
@@ -24,6 +27,8 @@ const STOP_MARGIN: i64 = 5;
 pub(super) enum Step<'a> {
     /// Deploys the services with these keys.
     Deploy(Vec<&'a str>),
+    /// Sends the unchanged services with these keys again, so that they get the current registry login.
+    RenewLogins(Vec<&'a str>),
     Wait(Restore),
     Remove {
         specs: Vec<&'a ServiceSpec>,
@@ -32,6 +37,16 @@ pub(super) enum Step<'a> {
         /// How long to wait for their tasks to stop. `docker service rm` returns before they have.
         seconds: Option<i64>,
     },
+}
+
+impl<'a> Step<'a> {
+    /// Returns the keys of the services whose specs it sends.
+    pub(super) fn sent_keys(&self) -> &[&'a str] {
+        match self {
+            Self::Deploy(keys) | Self::RenewLogins(keys) => keys,
+            Self::Wait(_) | Self::Remove { .. } => &[],
+        }
+    }
 }
 
 /// Returns the steps that deploy the `updated` services in an `order`, with the stops and the removals between them.
@@ -66,7 +81,39 @@ pub(super) fn in_order<'a>(
     if !pruned.is_empty() {
         steps.push(Step::Remove { specs: pruned, is_for_heir: false, seconds: None });
     }
+    let with_old_logins = with_old_logins(&released, facts);
+    if !with_old_logins.is_empty() {
+        steps.push(Step::RenewLogins(with_old_logins));
+    }
     steps
+}
+
+/// Returns the keys of the services that are not `released`, but that a script has to give the current registry login.
+///
+/// With `--with-registry-auth`, Docker stores that login in every service. Once the old one expires, a node can no longer
+/// pull the image.
+fn with_old_logins<'a>(released: &BTreeSet<&str>, facts: ReleaseFacts<'a>) -> Vec<&'a str> {
+    let ReleaseFacts { diff, inputs, script_swarm, .. } = facts;
+    if script_swarm.is_none() || inputs.deploy.flags().with_registry_auth != Some(true) {
+        return Vec::new();
+    }
+
+    // Any update runs a job again, resumes a paused update, and erases the record of a rollback.
+    let is_settled = |service: &RunningService| {
+        !service.spec.mode.is_job()
+            && matches!(service.update, UpdateState::None | UpdateState::Completed)
+    };
+    let needs_login = |spec: &ServiceSpec| {
+        !released.contains(&*spec.name)
+            && !is_official(image_repository_name(&spec.task_template.container_spec.image))
+            && diff.running.service(&spec.name).is_some_and(is_settled)
+    };
+    diff.specs
+        .services
+        .iter()
+        .filter(|(_, spec)| needs_login(spec))
+        .map(|(key, _)| &**key)
+        .collect()
 }
 
 /// Returns the running services whose tags the deploy looks up again, although this run hasn't.
@@ -103,7 +150,7 @@ fn removal_for_heirs<'a>(
     diff: &Diff<'a>,
 ) -> Option<Step<'a>> {
     let heirs_in_step = |old: &ServiceSpec| {
-        heirs(old, diff)
+        heirs(old, diff.specs, diff.running)
             .into_iter()
             .filter(|it| names.contains(&&*it.spec.name))
             .collect::<Vec<_>>()

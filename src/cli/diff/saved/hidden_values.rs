@@ -1,20 +1,14 @@
 //! The hash with which saved changes notice that a hidden value was replaced, since all masks look alike. It also covers
 //! what the deploy sends for new objects, which the changes only name.
 
-use std::num::NonZeroU32;
-
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
-use ring::pbkdf2;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use swarm_plan_core::plural::join_at_most;
 
+use crate::cli::slow_hash::{hash, new_salt};
+
 /// The field of the saved document that has the hash.
 pub(super) const FIELD: &str = "hidden_values";
-
-/// Makes each guess slow for someone who has the file. It is a part of the format, so a file cannot ask for more.
-const ITERATIONS: NonZeroU32 = NonZeroU32::new(100_000).expect("not zero");
 
 /// The most values that a message names as those that might have changed.
 const MAX_SUSPECTS: usize = 6;
@@ -50,10 +44,7 @@ impl HiddenValues {
 impl HiddenValuesHash {
     /// Hashes the real `values` with a random salt.
     pub(super) fn new(values: HiddenValues) -> Result<Self, getrandom::Error> {
-        let mut salt = [0; 16];
-        getrandom::fill(&mut salt)?;
-        let salt = STANDARD.encode(salt);
-
+        let salt = new_salt()?;
         let (covers, sent): (Vec<_>, Vec<_>) = values.sent.into_iter().unzip();
         Ok(Self { pbkdf2_sha256: hash(&salt, [values.masked, sent].concat()), salt, covers })
     }
@@ -78,18 +69,4 @@ impl HiddenValuesHash {
         let has_changed = hash(&self.salt, hashed) != self.pbkdf2_sha256;
         has_changed.then(|| format!("{} has changed", join_at_most(&suspects, MAX_SUSPECTS, "or")))
     }
-}
-
-/// Returns the hash in base64.
-fn hash(salt: &str, values: Vec<Value>) -> String {
-    let text = Value::from(values).to_string();
-    let mut hash = [0; 32];
-    pbkdf2::derive(
-        pbkdf2::PBKDF2_HMAC_SHA256,
-        ITERATIONS,
-        salt.as_bytes(),
-        text.as_bytes(),
-        &mut hash,
-    );
-    STANDARD.encode(hash)
 }

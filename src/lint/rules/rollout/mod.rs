@@ -23,6 +23,7 @@ pub(super) mod host_port_unpinned;
 pub(super) mod image_overwritten;
 pub(super) mod job_runs_again;
 pub(super) mod manual_change_overwritten;
+pub(super) mod migration_still_runs;
 pub(super) mod one_shot_repeated;
 pub(super) mod orphaned_service;
 pub(crate) mod partial_release;

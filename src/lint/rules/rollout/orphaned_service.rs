@@ -147,7 +147,7 @@ enum RemovalTime {
 
 impl RemovalTime {
     fn of(spec: &ServiceSpec, diff: &Diff) -> Self {
-        if !heirs(spec, diff).is_empty() {
+        if !heirs(spec, diff.specs, diff.running).is_empty() {
             Self::JustBeforeDeploy
         } else if is_in_use(spec, diff) {
             Self::AfterDeploy

@@ -6,6 +6,7 @@ use swarm_plan_core::cluster::running::RunningTask;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome};
 use swarm_plan_core::source::{Named, Spanned};
 use swarm_plan_core::stack::{Service, Stack};
+use swarm_plan_core::value::namespace::Namespace;
 
 use crate::behavior::message_format::{backticked, backticked_sorted_list};
 use crate::deploy_tools::command::{SuggestedCommand, SwarmSelection};
@@ -14,6 +15,7 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Help, PartialRelease};
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::rollout::prospect::down_callee;
+use crate::rules::shared::order::Dependencies;
 
 impl PartialRelease {
     /// Works out which changed services can be deployed, for a stack whose full deploy would harm a failing one.
@@ -47,7 +49,35 @@ impl PartialRelease {
         let deploy = SuggestedCommand::deploy(&context.swarm_selection(), flags(stack))
             .text("-c -")
             .argument(diff.name);
-        Some(Box::new(Self { keys, obstacle, stack_name: diff.name.to_owned(), deploy }))
+        let failing = diff
+            .changes()
+            .filter(|it| repeats_failure(it, diff))
+            .map(|it| it.name.clone())
+            .collect();
+        let dependencies = Dependencies::of(stack, context.calls());
+        let stack_name = diff.name.to_owned();
+        let mut release = Self { keys, obstacle, failing, dependencies, stack_name, deploy };
+        release.hold_back_followers();
+        Some(Box::new(release))
+    }
+
+    /// Leaves out the services that the order puts after a failing one, such as the API after its migration.
+    fn hold_back_followers(&mut self) {
+        let namespace = Namespace(&self.stack_name);
+        for failing in &self.failing {
+            let follows = |key: &mut String| {
+                self.dependencies.follows_any(&namespace.qualify(key), |it| it == failing)
+            };
+            for key in self.keys.extract_if(.., follows) {
+                self.obstacle.get_or_insert_with(|| {
+                    format!(
+                        "{} has to wait for {}",
+                        backticked(&key),
+                        backticked(namespace.strip(failing))
+                    )
+                });
+            }
+        }
     }
 
     /// Whether it has a service to deploy.
@@ -56,10 +86,14 @@ impl PartialRelease {
     }
 
     /// Returns the line of help that pipes `swarm-plan config --only` into the deploy.
-    fn help(&self, stack: &Stack) -> Help {
+    fn help(&self, stack: &Stack, environment: Option<&str>) -> Help {
         let print = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "config")
-            .option("--only", &self.keys.join(","))
-            .with_stack(&self.stack_name);
+            .option("--only", &self.keys.join(","));
+        // The swarm has chosen among the environments, and `config` doesn't read it.
+        let print = match environment {
+            Some(label) => print.with_same_inputs().argument(label),
+            None => print.with_stack(&self.stack_name),
+        };
         let watch = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "watch");
 
         let variable_names: BTreeSet<&str> =
@@ -75,13 +109,21 @@ impl PartialRelease {
     }
 
     /// Adds the command to the help of a finding, without the `faulty` services, or says why there is none.
-    fn offer(mut self, finding: &mut Finding, faulty: &BTreeSet<&str>, stack: &Stack) {
+    fn offer(
+        mut self,
+        finding: &mut Finding,
+        faulty: &BTreeSet<&str>,
+        stack: &Stack,
+        environment: Option<&str>,
+    ) {
         for key in self.keys.extract_if(.., |it| faulty.contains(it.as_str())) {
             self.obstacle.get_or_insert_with(|| format!("{} has an error", backticked(&key)));
+            self.failing.push(Namespace(&self.stack_name).qualify(&key));
         }
+        self.hold_back_followers();
 
         if self.is_possible() {
-            let release = self.help(stack);
+            let release = self.help(stack, environment);
             finding.extend_help(|it| it.or(release.clone()));
         } else if let Some(reason) = self.obstacle {
             finding.essential_note(format!(
@@ -92,7 +134,8 @@ impl PartialRelease {
 }
 
 /// Puts the partial releases of a stack's `findings` into words. None includes a service that has an error.
-pub fn offer_all(findings: &mut [Finding], stack: &Stack) {
+/// `environment` is the label of the stack, if its name alone doesn't select it.
+pub fn offer_all(findings: &mut [Finding], stack: &Stack, environment: Option<&str>) {
     if !findings.iter().any(Finding::has_partial_release) {
         return;
     }
@@ -112,7 +155,7 @@ pub fn offer_all(findings: &mut [Finding], stack: &Stack) {
 
     for finding in findings {
         if let Some(release) = finding.take_partial_release() {
-            release.offer(finding, &faulty, stack);
+            release.offer(finding, &faulty, stack, environment);
         }
     }
 }
@@ -158,10 +201,14 @@ pub(super) fn keeps_version(change: &Change) -> bool {
 /// Whether a service is new or edited, and deploying it does not repeat a failing version.
 fn is_released(change: &Change, diff: &Diff) -> bool {
     let is_edited = change.outcome == Outcome::Create || !change.fields.is_empty();
+    change.object == Object::Service && is_edited && !repeats_failure(change, diff)
+}
+
+/// Whether a change deploys a version that is failing.
+fn repeats_failure(change: &Change, diff: &Diff) -> bool {
     let is_failing = diff.running.service(&change.name).is_some_and(|service| {
         service.is_failing()
             || service.tasks.iter().flat_map(|it| &it.all).any(RunningTask::lacks_node)
     });
-    let repeats_failure = change.retry().is_some() || (is_failing && keeps_version(change));
-    change.object == Object::Service && is_edited && !repeats_failure
+    change.retry().is_some() || (is_failing && keeps_version(change))
 }

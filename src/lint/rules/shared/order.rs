@@ -198,6 +198,11 @@ impl Dependencies {
         self.all_before(services).into_iter().filter(|it| self.migrations.contains(*it)).collect()
     }
 
+    /// Whether the order puts a service after one that passes a `test`, also through others.
+    pub fn follows_any(&self, service: &str, test: impl Fn(&str) -> bool) -> bool {
+        self.all_before(vec![service]).into_iter().any(|it| it != service && test(it))
+    }
+
     /// Removes the services from `steps` that can be deployed at any time.
     pub fn without_independent<'a>(&self, steps: &[Vec<&'a str>]) -> Vec<Vec<&'a str>> {
         let needed = self.all_before(steps.concat());

@@ -1,10 +1,10 @@
 //! When a service that has left its stack file can be removed without harm.
 
-use swarm_plan_core::cluster::running::RunningService;
+use swarm_plan_core::cluster::running::{DeployedState, RunningService};
 use swarm_plan_core::plan::diff::{Change, Diff, Remark};
 use swarm_plan_core::plan::is_system_path;
 use swarm_plan_core::swarm::lifetime;
-use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
+use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec, Specs};
 
 use crate::behavior::traefik::route;
 
@@ -17,10 +17,10 @@ pub struct Heir<'a> {
 }
 
 /// Returns the services of a deploy that newly take a published port or the writable storage of an `old` one.
-pub fn heirs<'a>(old: &ServiceSpec, diff: &Diff<'a>) -> Vec<Heir<'a>> {
-    let heirs = diff.specs.services.values().filter_map(|spec| {
+pub fn heirs<'a>(old: &ServiceSpec, specs: &'a Specs, running: &DeployedState) -> Vec<Heir<'a>> {
+    let heirs = specs.services.values().filter_map(|spec| {
         // What both have today, they can share a little longer.
-        let today = diff.running.service(&spec.name).map(|it| &it.spec);
+        let today = running.service(&spec.name).map(|it| &it.spec);
         let takes_storage = written_sources(old).any(|source| {
             writes_to(spec, source) && !today.is_some_and(|it| writes_to(it, source))
         });

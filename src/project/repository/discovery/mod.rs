@@ -42,7 +42,7 @@ pub use assembling::inventory::{
     without_assumed_mark,
 };
 pub use assembling::skipped_files::SkippedFile;
-pub use base::deploy_facts::{DeployEvidence, DeployId, Qualifier};
+pub use base::deploy_facts::{CommandExports, DeployEvidence, DeployId, Qualifier};
 pub use base::name_words::EnvironmentSet;
 pub use base::path::is_template;
 pub use base::purpose::{is_retired, is_spare, mentions_swarm};

@@ -4,6 +4,7 @@ use crate::behavior::calls::route::RouteFault;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::rules::framework::finding::{Finding, FindingCause};
 use crate::rules::framework::shared_cause::SharedCause;
+use crate::rules::shared::order::Dependencies;
 
 /// Something that a rule knows about one finding, and that a later step asks for. Most findings have none.
 #[derive(Clone, Debug)]
@@ -77,6 +78,9 @@ pub struct PartialRelease {
     pub keys: Vec<String>,
     /// A clause that says why a changed service is not among them.
     pub obstacle: Option<String>,
+    /// The names of the services that are failing, and that it leaves as they are.
+    pub failing: Vec<String>,
+    pub dependencies: Dependencies,
     pub stack_name: String,
     pub deploy: SuggestedCommand,
 }

@@ -1,11 +1,14 @@
 //! Facts about a discovered stack for which the public `StackDefinition` has no fields.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
+use std::sync::Arc;
 
+use swarm_plan_core::stack::environment::DeployTimeVariables;
 use swarm_plan_core::stack::unknown::UnknownDeployInputs;
 use swarm_plan_lint::analysis::settings::StackDeploySettings;
 use swarm_plan_lint::deploy_tools::DeployMethod;
+use swarm_plan_lint::deploy_tools::loaded_env_files::LoadedEnvFiles;
 
 use crate::repository::discovery::base::route::DeployRoute;
 
@@ -40,12 +43,29 @@ pub struct DeployFacts {
     pub method: DeployMethod,
     /// The ways in which the stack is deployed. Empty if no deploy was found.
     pub routes: Vec<DeployRoute>,
+    /// What each of those ways exports.
+    pub exports: Vec<Arc<CommandExports>>,
     /// For a stack of the settings, the env files that its deploy command sources.
     pub(crate) sourced: Vec<String>,
     /// The names of the files in which the stack is saved on its way to Docker.
     pub(crate) saved_as: Vec<String>,
     /// The files that Compose pulls into the stack with `extends` or `include`.
     pub parts: BTreeSet<String>,
+}
+
+/// The variables that a deploy command gets on one way through its script.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CommandExports {
+    /// The script, relative to the root of the repository.
+    pub path: String,
+    /// The one-based line of the command.
+    pub line: usize,
+    /// Whether the command is `diff --script`.
+    pub writes_script: bool,
+    pub exported: DeployTimeVariables,
+    /// The values that the script itself has, as in `export REGION=north`.
+    pub literals: BTreeMap<String, String>,
+    pub loaded: Arc<LoadedEnvFiles>,
 }
 
 /// The keys of a `[[stacks]]` entry that say how its stack is deployed.

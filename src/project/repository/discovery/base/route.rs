@@ -31,7 +31,7 @@ pub struct DeployRoute {
     /// The index of the step whose variables the client puts into the files, if it runs on one of GitHub's machines.
     pub(crate) hosted_step: Option<usize>,
     /// The address of the machine on which the client runs, such as `ssh://deploy@example.org`, if `ssh` starts it.
-    pub(crate) ssh_address: Option<String>,
+    pub ssh_address: Option<String>,
     /// The hosts of its play to which a task of Ansible is limited.
     pub(crate) host_condition: Option<HostCondition>,
     /// The directory of the repository in which the command runs, if that is certain.

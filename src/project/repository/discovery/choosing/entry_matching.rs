@@ -286,6 +286,7 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
     add_inputs(&mut deploy, command);
     deploy.facts.method.clone_from(&command.facts.method);
     deploy.facts.routes.clone_from(&command.facts.routes);
+    deploy.facts.exports.clone_from(&command.facts.exports);
     deploy.facts.parts.clone_from(&command.facts.parts);
     deploy.facts.unknown = UnknownDeployInputs { name: false, ..command.facts.unknown.clone() };
 

@@ -215,6 +215,7 @@ fn merge(kept: &mut DiscoveredStack, other: DiscoveredStack) {
 
     kept.facts.method.merge(facts.method);
     kept.facts.routes.extend(facts.routes);
+    kept.facts.exports.extend(facts.exports);
     // `partial` says why the files are only a part of the stack. If one command deploys just these, they are a whole
     // one.
     kept.facts.lacks_only_optional_files |= facts.lacks_only_optional_files;

@@ -12,9 +12,11 @@ use swarm_plan_core::stack::unknown::{PartialStack, UnknownDeployment};
 use swarm_plan_core::yaml;
 use swarm_plan_lint::deploy_tools::joined_files::JoinedFiles;
 use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
-use swarm_plan_lint::deploy_tools::{Tool, env_file, shell_file};
+use swarm_plan_lint::deploy_tools::{ReleaseMode, Tool, env_file, shell_file};
 
-use crate::repository::discovery::base::deploy_facts::{DeployEvidence, DeployFacts};
+use crate::repository::discovery::base::deploy_facts::{
+    CommandExports, DeployEvidence, DeployFacts,
+};
 use crate::repository::discovery::base::path::{self, is_template, is_yaml};
 use crate::repository::discovery::base::placeholder::{self, StringPart};
 use crate::repository::discovery::base::purpose::is_retired;
@@ -840,6 +842,14 @@ impl Resolver<'_, '_> {
             self.exported(&reading);
         // `given` has the names of the variables that the deploy sets, and `others` says that there may be more.
         let given = DeployTimeVariables { names: given, others: others || reading.others };
+        facts.exports.push(Arc::new(CommandExports {
+            path: deploy.path.clone(),
+            line: deploy.line,
+            writes_script: deploy.method.release != ReleaseMode::AtOnce,
+            exported: given.clone(),
+            literals: values.clone(),
+            loaded: Arc::clone(&loaded),
+        }));
         facts.method.variables = values;
         facts.method.loaded_env_files = loaded;
         facts.method.absent_env_files = absent_env_files;

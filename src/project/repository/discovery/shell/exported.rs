@@ -95,11 +95,6 @@ impl ExportedEnvironment {
         let mut loaded = LoadedEnvFiles {
             files: state.loaded_files.to_vec(),
             sequence: EnvLoadings::clone(&state.loadings),
-            earlier_literals: if is_document {
-                BTreeMap::new()
-            } else {
-                BTreeMap::clone(&state.earlier_literals)
-            },
             values: BTreeMap::new(),
         };
         let mut env_files = state.env_files.to_vec();

@@ -59,7 +59,7 @@ impl ShellInterpreter<'_, '_> {
             let is_tested = self.tested_files.contains(path::name(path));
             let need = if is_tested { FileNeed::Tested } else { FileNeed::Required };
             state.miss_file(written, exports, need);
-            state.doubt_literals();
+            state.forget_literals();
             return vec![state];
         }
 
@@ -377,22 +377,10 @@ impl ShellState {
         is_known.then(|| path::join(folder, file)).filter(|it| placeholder::is_known(it))
     }
 
-    /// Forgets the exact values after an absent file that can replace them, and keeps them as `earlier_literals`.
-    fn doubt_literals(&mut self) {
-        let mut earlier = std::mem::take(&mut self.earlier_literals);
-        let is_own = |name: &str| is_shell_identifier(name) && self.from_files.get(name).is_none();
-        let own = self.literals.unordered().filter(|(name, _)| is_own(name));
-        earlier.extend(own.map(|(name, value)| (name.to_owned(), value.to_owned())));
-        self.forget_literals();
-        self.earlier_literals = earlier;
-    }
-
     /// Records that Make exports the variables of an included file that the tree lacks.
-    pub(in crate::repository::discovery) fn miss_include(&mut self, path: &str) {
+    pub(in crate::repository::discovery) fn miss_include(&mut self, path: &str, need: FileNeed) {
         let file = self.absent_env_file(path).map(|it| LoadedFile::new(&it, EnvFileSyntax::Lines));
-        // It is not known whether the directive is `include` or `-include`.
-        let absent =
-            |file| EnvLoading::Absent { file, exports_all: true, need: FileNeed::Required };
+        let absent = |file| EnvLoading::Absent { file, exports_all: true, need };
         self.loadings.push(file.map_or(EnvLoading::Unknown, absent));
     }
 
@@ -583,19 +571,7 @@ fn filtered_file(path: &str, filters: &[Vec<String>], usage: LoadedTextUse) -> L
 
     let keeps_cr = filters.iter().flatten().all(|it| !it.contains("\\r") && it != "dos2unix");
     let keeps_quotes = syntax == EnvFileSyntax::Words && !has("xargs");
-    let has_own_filter =
-        usage == LoadedTextUse::Unknown || !filters.iter().all(|it| is_usual_filter(it));
-    LoadedFile { keeps_cr, keeps_quotes, has_own_filter, ..LoadedFile::new(path, syntax) }
-}
-
-/// Whether the filter command `words` only drops the comments, the quotes or the CRs of an env file.
-fn is_usual_filter(words: &[String]) -> bool {
-    let words: Vec<_> = words.iter().map(String::as_str).collect();
-    match words[..] {
-        ["cat", ..] | ["xargs" | "dos2unix"] | ["tr", "-d", "\\r"] => true,
-        ["grep" | "egrep", "-v" | "-Ev" | "-vE", pattern, ..] => matches!(pattern, "^#" | "^$"),
-        _ => false,
-    }
+    LoadedFile { keeps_cr, keeps_quotes, ..LoadedFile::new(path, syntax) }
 }
 
 /// Returns what a pipeline of filters prints for a text. Their arguments can include the `paths` that they read.

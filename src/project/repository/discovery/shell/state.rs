@@ -43,8 +43,6 @@ pub(crate) struct ShellState {
     pub(super) loaded_files: CopyOnWrite<Vec<LoadedFile>>,
     /// The commands that have loaded variables, also from files that the repository lacks.
     pub(super) loadings: CopyOnWrite<EnvLoadings>,
-    /// The former `literals` that only an absent env file can have changed since.
-    pub(super) earlier_literals: CopyOnWrite<BTreeMap<String, String>>,
     /// The variables that env files have set. Each has the path of its file, a NUL, and its [`UnexpandedValue`].
     pub(super) from_files: VariableTable,
     /// Whether a command that was not understood may have set or exported variables.
@@ -157,9 +155,6 @@ impl ShellState {
         value: Option<&str>,
     ) {
         self.from_files.remove(name);
-        if self.earlier_literals.contains_key(name) {
-            self.earlier_literals.remove(name);
-        }
         match value.filter(|it| (1..=MAX_LITERAL).contains(&it.len())) {
             Some(value) => self.literals.insert(name, value),
             None => self.literals.remove(name),
@@ -268,9 +263,6 @@ impl ShellState {
     /// such a command usually adds the secrets that they lack.
     pub(in crate::repository::discovery) fn forget_literals(&mut self) {
         self.literals.retain(|name, _| self.from_files.get(name).is_some());
-        if !self.earlier_literals.is_empty() {
-            self.earlier_literals.clear();
-        }
         self.may_have_unknown_variables = true;
         self.unexported = VariableNameSet::default();
         self.dropped_by_sudo = VariableNameSet::default();
@@ -321,18 +313,10 @@ impl ShellState {
                 self.loadings.merge(&other.loadings);
             }
         }
-        if self.earlier_literals != other.earlier_literals {
-            self.earlier_literals.retain(|name, it| other.literal_or_earlier(name) == Some(it));
-        }
         self.literals.intersect_except(&other.literals, |name| self.from_files.get(name).is_some());
         if self.run_state != other.run_state {
             self.run_state.intersect(&other.run_state);
         }
-    }
-
-    /// Returns the exact value of a variable, or the one that it had before an absent env file.
-    fn literal_or_earlier(&self, name: &str) -> Option<&str> {
-        self.literal(name).or_else(|| self.earlier_literals.get(name).map(String::as_str))
     }
 
     /// Returns what holds for all paths that reach the end of a script, or else for those that exit.

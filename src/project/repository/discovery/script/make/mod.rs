@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use swarm_plan_core::limit::Limit;
-use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
+use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvFileSyntax, FileNeed, LoadedFile};
 use swarm_plan_lint::deploy_tools::shell_file::UnexpandedValue;
 
 use crate::repository::discovery::base::script_format::ScriptFile;
@@ -291,6 +291,8 @@ impl<'s, 't> MakeScope<'s, 't> {
             if !self.budget.spend(SEARCH + 64 * file.len()) {
                 return;
             }
+            let is_optional = *is_conditional || make.optional_includes.contains(file);
+            let need = if is_optional { FileNeed::Optional } else { FileNeed::Required };
             let file = self.expand(file, 0);
             let found = self.world.find_without_namesakes(&self.state.folders, &file);
             match found.first() {
@@ -300,7 +302,7 @@ impl<'s, 't> MakeScope<'s, 't> {
                 _ => {
                     is_missing = true;
                     if make.exports_all {
-                        self.state.miss_include(&file);
+                        self.state.miss_include(&file, need);
                     }
                 }
             }

@@ -19,6 +19,8 @@ pub(super) struct Makefile {
     pub(super) exports_all: bool,
     /// The included files that are not Makefiles, each with whether a conditional encloses it.
     pub(super) env_files: Vec<(String, bool)>,
+    /// The files of `-include` and `sinclude`, which Make skips if they are missing.
+    pub(super) optional_includes: Vec<String>,
     /// The global values before the last of these files. Later assignments replace those of the files.
     pub(super) before_include: BTreeMap<String, String>,
     /// The variables that are marked `unexport`.
@@ -106,6 +108,9 @@ fn read_into(
         match word {
             "include" | "-include" | "sinclude" => {
                 for file in text.split_whitespace().skip(1) {
+                    if word != "include" {
+                        make.optional_includes.push(file.to_owned());
+                    }
                     read_include(make, file, is_conditional, depth, included, budget);
                 }
             }

@@ -1,0 +1,119 @@
+//! Detects a deployment that will stop a migration before it has finished.
+//!
+//! ## Why
+//!
+//! A migration keeps running in the swarm when its deploy job is cancelled or times out. The next deployment replaces
+//! its task, and can leave the database half migrated.
+//!
+//! ## Example
+//!
+//! The job `shop_migrate` still has a running task, and you run `swarm-plan diff --live` for the next release.
+//!
+//! ```json nodes.yml
+//! {
+//!   "schema": "swarm-plan/snapshot/1",
+//!   "nodes": [{
+//!     "ID": "n1",
+//!     "Spec": {"Role": "manager", "Availability": "active"},
+//!     "Description": {"Hostname": "m1"},
+//!     "Status": {"State": "ready"}
+//!   }],
+//!   "services": [{
+//!     "ID": "s1",
+//!     "Spec": {
+//!       "Name": "shop_migrate",
+//!       "Labels": {"com.docker.stack.namespace": "shop", "com.docker.stack.image": "example/app:1.4"},
+//!       "TaskTemplate": {"ContainerSpec": {
+//!         "Image": "example/app:1.4",
+//!         "Labels": {"com.docker.stack.namespace": "shop"}
+//!       }},
+//!       "Mode": {"ReplicatedJob": {}}
+//!     }
+//!   }],
+//!   "tasks": [{"ID": "t1", "ServiceID": "s1", "NodeID": "n1", "DesiredState": "complete", "Status": {"State": "running"}}]
+//! }
+//! ```
+//!
+//! ```yaml bad
+//! services:
+//!   migrate:
+//!     image: example/app:1.5
+//!     deploy: {mode: replicated-job}
+//! ```
+//!
+//! ## Fix
+//!
+//! Wait until the migration has ended, and then deploy. If it hangs, end it with `docker service rm shop_migrate`. The
+//! next deployment creates the service again.
+//!
+//! ## Details
+//!
+//! `diff --script` writes no script in this case, even if a comment accepts the finding.
+//!
+//! If a task of the running version has failed, Swarm is only trying again. The deployment is then probably the repair,
+//! so nothing is reported.
+//!
+//! ## Source
+//!
+//! SwarmKit, `manager/orchestrator/jobs`.
+
+use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::lifetime::is_migration;
+
+use crate::behavior::message_format::backticked;
+use crate::deploy_tools::command::SuggestedCommand;
+use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Help;
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
+
+pub(crate) const RULE: Rule = Rule {
+    id: "migration-still-runs",
+    summary: "deploy stops a migration that has not finished",
+    group: Group::Rollout,
+    severity: Severity::Warning,
+    impact: RuleImpact::Breaks,
+    check: Check::Change(check),
+    ..Rule::DEFAULT
+};
+
+fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    for change in interrupted(diff, deployment.stack) {
+        let Some(span) = change.span else { continue };
+        let removal =
+            SuggestedCommand::remove_service(&context.swarm_selection(), &change.name, None);
+        let message = format!(
+            "this deploy will stop the migration {}, which still runs",
+            backticked(&change.name)
+        );
+        let finding = context.report(span, message);
+        finding.service.clone_from(&change.key);
+        finding.help(
+            Help::from("wait until it has ended")
+                .or(format!("if it hangs, end it with `{removal}`")),
+        );
+    }
+}
+
+/// Returns the changes that replace the running task of a migration.
+pub fn interrupted<'a>(diff: &'a Diff, stack: &'a Stack) -> impl Iterator<Item = &'a Change> {
+    let replaces_tasks = |change: &Change| {
+        change.outcome == Outcome::Restart || change.remarks.contains(&Remark::RunsAgain)
+    };
+    let is_on_first_try = |change: &Change| {
+        diff.running.service(&change.name).is_some_and(|service| {
+            let versions = service.versions();
+            let tasks = versions.tasks_of(&service.spec.task_template);
+            service.may_complete()
+                && tasks.iter().any(|it| it.is_up())
+                && !tasks.iter().any(|it| versions.has_failed(it))
+        })
+    };
+    diff.changes().filter(move |change| {
+        let service = change.key.as_ref().and_then(|key| stack.service(key));
+        change.object == Object::Service
+            && replaces_tasks(change)
+            && is_on_first_try(change)
+            && service.is_some_and(is_migration)
+    })
+}

@@ -1,0 +1,179 @@
+//! Notices that `diff --script` runs outside the deploy of its stack, in a shell that lacks the deploy's variables.
+//!
+//! The script would then deploy the defaults of the stack file, such as an empty volume in place of `${DATA:-scratch}`.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::environment::Environment;
+use swarm_plan_lint::deploy_tools::loaded_env_files::EnvLoading;
+use swarm_plan_lint::deploy_tools::shell_file;
+
+use crate::deploy::outside_values::MACHINE_VARIABLES;
+use crate::deploy::step_variables::{VariableUsage, variable_usages};
+use crate::deploy::{DeployInputs, variables};
+use crate::repository::discovery::CommandExports;
+
+/// The sign that this shell is not that of a deploy command.
+#[derive(Debug)]
+pub struct OutsideDeploy {
+    pub command: CommandExports,
+    pub mismatch: ShellMismatch,
+    /// The variables of the stack that show it.
+    pub names: Vec<String>,
+}
+
+/// How this shell differs from that of a deploy command.
+#[derive(Debug)]
+pub enum ShellMismatch {
+    /// The command always has the variables.
+    Lacking,
+    /// The command has other literal values.
+    OtherValues,
+    /// The command loads the env file at this path, which is missing here.
+    MissingFile(String),
+    /// The command might get the variables from a source that we cannot read.
+    UnreadableSource,
+}
+
+impl DeployInputs {
+    /// Returns why this run cannot be the deploy of a `stack`, if that holds for each command that deploys it.
+    pub fn outside_deploy(&self, stack: &Stack) -> Option<OutsideDeploy> {
+        let mut usages = variable_usages(stack, |_| true);
+        usages.retain(|name, _| !MACHINE_VARIABLES.contains(name));
+        let comparison = ShellComparison { inputs: self, shell: variables::of_process(), usages };
+
+        let signs = self.deploy_commands().into_iter().map(|command| {
+            let (mismatch, names) = comparison.mismatch(&command)?;
+            Some(OutsideDeploy { command, mismatch, names })
+        });
+        signs.collect::<Option<Vec<_>>>()?.into_iter().next()
+    }
+
+    /// Returns the commands that this run might stand for, each with what it exports on every way through its script.
+    fn deploy_commands(&self) -> Vec<CommandExports> {
+        let sources =
+            std::iter::once(&self.deploy.source).chain(&self.deploy.swarm.other_environments);
+        let mut ways: Vec<_> = sources.flat_map(|it| &it.exports).collect();
+        if ways.iter().any(|it| it.writes_script) {
+            ways.retain(|it| it.writes_script);
+        }
+
+        let mut commands = BTreeMap::new();
+        for way in ways {
+            commands
+                .entry((&way.path, way.line))
+                .and_modify(|it| keep_common(it, way))
+                .or_insert_with(|| CommandExports::clone(way));
+        }
+        commands.into_values().collect()
+    }
+}
+
+/// Narrows what a `command` exports to what another `way` to it exports too.
+fn keep_common(command: &mut CommandExports, way: &CommandExports) {
+    command.exported.names.retain(|it| way.exported.names.contains(it));
+    command.exported.others |= way.exported.others;
+    command.literals.retain(|name, value| way.literals.get(name) == Some(value));
+    Arc::make_mut(&mut command.loaded).sequence.merge(&way.loaded.sequence);
+}
+
+/// Compares this shell with those of deploy commands.
+struct ShellComparison<'a> {
+    inputs: &'a DeployInputs,
+    shell: Environment,
+    usages: BTreeMap<&'a str, VariableUsage>,
+}
+
+impl ShellComparison<'_> {
+    /// Returns the first difference from the shell of a `command`, with the variables that show it.
+    fn mismatch(&self, command: &CommandExports) -> Option<(ShellMismatch, Vec<String>)> {
+        let sequence = &command.loaded.sequence;
+        let unset = self.names_where(|name, _| !self.has_value(name));
+        let mut mismatches = vec![(ShellMismatch::Lacking, self.lacking(command))];
+
+        if let Some(path) = self.missing_file(command).filter(|_| !self.may_have_loaded_file()) {
+            mismatches.push((ShellMismatch::MissingFile(path), unset.clone()));
+        }
+        // Inside `diff --script`'s own deploy, a later line can override a literal, and a source can leave a variable unset.
+        if !command.writes_script {
+            mismatches.push((ShellMismatch::OtherValues, self.with_other_values(command)));
+            if sequence.has_unknown_source(command.exported.others) {
+                mismatches.push((ShellMismatch::UnreadableSource, unset));
+            }
+        }
+        mismatches.into_iter().find(|(_, names)| !names.is_empty())
+    }
+
+    /// Returns the variables that a `command` always has, and this run doesn't.
+    fn lacking(&self, command: &CommandExports) -> Vec<String> {
+        let in_ignored_files = self.exported_by_absent_files(command);
+        self.names_where(|name, _| {
+            if !command.exported.names.contains(name) {
+                return in_ignored_files.contains(name) && !self.has_value(name);
+            }
+            // No file can have what the deploy computes, as in `export TAG="$1"`.
+            let is_written =
+                command.literals.contains_key(name) || command.loaded.values.contains_key(name);
+            if is_written { !self.has_value(name) } else { !self.shell.contains_key(name) }
+        })
+    }
+
+    /// Returns the variables that a `command` gets from the env files which this machine has, and the repository lacks.
+    fn exported_by_absent_files(&self, command: &CommandExports) -> BTreeSet<String> {
+        let mut names = BTreeSet::new();
+        for loading in &command.loaded.sequence.0 {
+            let EnvLoading::Absent { file, exports_all, .. } = loading else { continue };
+            let Some(text) = self.text(&file.path) else { continue };
+            let has_export =
+                |start: usize| text[..start].trim_end_matches([' ', '\t']).ends_with("export");
+            let assignments = shell_file::as_meant(&text).assignments.into_iter();
+            names.extend(
+                assignments
+                    .filter(|it| *exports_all || has_export(it.range.start))
+                    .map(|it| it.name),
+            );
+        }
+        names
+    }
+
+    /// Returns the variables for which a `command` has another literal. A release usually has a tag of its own.
+    fn with_other_values(&self, command: &CommandExports) -> Vec<String> {
+        self.names_where(|name, usage| {
+            let values = command.literals.get(name).zip(self.shell.get(name));
+            !usage.is_tag && values.is_some_and(|(literal, own)| literal != own)
+        })
+    }
+
+    /// Returns the path of an env file that a `command` needs, and this machine lacks.
+    fn missing_file(&self, command: &CommandExports) -> Option<String> {
+        let mut required = command.loaded.sequence.required_absent_files();
+        required.find(|it| self.text(&it.path).is_none()).map(|it| it.path.clone())
+    }
+
+    /// Whether a missing env file may have been replaced by a named one, or loaded and then deleted. A tag is no sign of
+    /// that, because people set it by hand.
+    fn may_have_loaded_file(&self) -> bool {
+        let mut settings = self.usages.iter().filter(|(_, usage)| !usage.is_tag);
+        !self.inputs.deploy.source.env_files.is_empty()
+            || settings.any(|(name, _)| self.shell.contains_key(*name))
+    }
+
+    /// Whether the shell, a named env file or the settings have a variable.
+    fn has_value(&self, name: &str) -> bool {
+        self.inputs.environment.contains_key(name)
+    }
+
+    fn names_where(&self, test: impl Fn(&str, VariableUsage) -> bool) -> Vec<String> {
+        let matching = self.usages.iter().filter(|(name, usage)| test(name, **usage));
+        matching.map(|(name, _)| (*name).to_owned()).collect()
+    }
+
+    /// Reads the env file at a `path` that starts at the root of the repository.
+    fn text(&self, path: &str) -> Option<String> {
+        variables::text(&self.inputs.deploy.source.root.join(path), self.inputs.tree())
+            .inspect_err(|error| error.log("an env file of the deploy counts as missing"))
+            .ok()
+    }
+}
