@@ -10,7 +10,8 @@ use serde_json::Value;
 use swarm_plan_core::source::Files;
 use swarm_plan_core::stack::{Object, Step, verdict};
 use swarm_plan_core::unused::{
-    BranchAdditions, Declared, MAX_BRANCH_AGE, ObjectUsers, SpareReason, Swarm, Unused, removable,
+    BranchAdditions, Declared, MAX_BRANCH_AGE, ObjectUsers, RESTORE_LOCK_SUFFIX, SpareReason,
+    Swarm, Unused, removable,
 };
 use swarm_plan_project::remote::engine::{List, Session};
 use swarm_plan_project::repository::disk::{Disk, branches, clock, is_yaml};
@@ -133,7 +134,9 @@ fn spare_objects_of_coming_deploys(
     }
 
     for object in unused {
-        object.spared = if object.is_new(now) {
+        object.spared = if object.name.ends_with(RESTORE_LOCK_SUFFIX) {
+            Some(SpareReason::RestoreLock)
+        } else if object.is_new(now) {
             Some(SpareReason::New)
         } else {
             additions.branch_with(object).map(|it| SpareReason::Branch(it.to_owned()))

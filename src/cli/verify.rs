@@ -40,6 +40,9 @@ pub(super) struct SwarmArguments {
     services: Vec<String>,
     #[command(flatten)]
     engine: EngineArgs,
+    /// A writer that was stopped for a dump. Can be repeated
+    #[arg(long, value_name = "SERVICE")]
+    stopped: Vec<String>,
     /// The hash of those services in the review
     #[arg(long)]
     hash: String,
@@ -68,12 +71,20 @@ pub(super) fn stack(args: &StackArguments) -> Result<Outcome, Error> {
     Ok(conclude(is_same, "the stack's files or variables have changed"))
 }
 
-/// Fails if a service has another spec than the one that was compared.
+/// Fails if a service has another spec than the one that was compared, or a stopped writer has been started.
 pub(super) fn swarm(args: &SwarmArguments) -> Result<Outcome, Error> {
     let target = args.engine.target()?;
-    let running = RunningSpecs::of(&Session::open(&target)?.need(List::Services)?);
+    let services = Session::open(&target)?.need(List::Services)?;
 
-    let is_same = has_hash(running.select(&args.services), &args.hash);
+    let is_started = |name: &&String| {
+        let mut specs = services.iter().map(|it| &it["Spec"]);
+        specs.any(|it| it["Name"] == **name && it["Mode"]["Replicated"]["Replicas"] != 0)
+    };
+    if let Some(writer) = args.stopped.iter().find(is_started) {
+        return Ok(conclude(false, &format!("{writer} has been started in the swarm")));
+    }
+
+    let is_same = has_hash(RunningSpecs::of(&services).select(&args.services), &args.hash);
     Ok(conclude(
         is_same,
         &format!("{} has changed in the swarm", join_abbreviated_with_or(&args.services)),

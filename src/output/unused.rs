@@ -251,6 +251,9 @@ fn explain(reason: &SpareReason, count: usize) -> String {
         SpareReason::New => {
             format!("{subject} younger than {} hours", MIN_AGE.as_secs() / SECONDS_PER_HOUR)
         }
+        SpareReason::RestoreLock => {
+            format!("{subject} holding back a release until a database is restored")
+        }
         SpareReason::Branch(name) => format!("the branch {name} adds {object} to a stack file"),
     }
 }

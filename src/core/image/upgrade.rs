@@ -9,12 +9,25 @@ use crate::image::releases::{ANY_LATER, LastRead, ReleaseRange};
 
 /// The upgrades that a program supports.
 #[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Upgrade {
     by: Method,
     /// The series that two numbers name, such as `8.4`, the oldest first. No upgrade can skip one.
     #[serde(default)]
     series: Vec<String>,
+    /// From this major version on, each minor version is a series, although an upgrade can skip most of them.
+    minors_from: Option<u32>,
+    /// Those among them that no upgrade can skip.
+    #[serde(default)]
+    via: Vec<String>,
+    /// The upgrades that skip one of those, and work nevertheless.
+    #[serde(default)]
+    shortcuts: Vec<[String; 2]>,
+    /// The last series of a major version, which a tag such as `8` means, unless another list has it.
+    #[serde(default)]
+    last: Vec<String>,
+    /// The command that converts the data. Until it has run, the previous series still reads them.
+    finalized_by: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -33,6 +46,8 @@ enum Method {
 pub struct Series {
     major: u32,
     minor: Option<u32>,
+    /// Whether an ignore comment names only its major version.
+    is_minor_release: bool,
 }
 
 /// A change of the version that the data does not survive.
@@ -42,6 +57,17 @@ pub struct VersionJump {
     pub to: Series,
     /// The first series that it skips. `None` if only a dump gets the data there.
     pub skipped: Option<Series>,
+    /// The command without which a version doesn't convert the data.
+    pub finalized_by: Option<String>,
+    /// Whether it is a step back that works unless that command has run, or the newer version has created the data.
+    pub may_work: bool,
+}
+
+impl VersionJump {
+    /// Returns the end of a sentence about the skipped version, if deploying it is not enough.
+    pub fn then_finalize(&self) -> String {
+        self.finalized_by.as_ref().map_or_default(|it| format!(" with `{it}`"))
+    }
 }
 
 /// A change of the tag that the data does not survive with some of the releases that the tags can mean.
@@ -54,22 +80,38 @@ pub enum PossibleJump {
 }
 
 impl Upgrade {
-    /// Returns why version `new` certainly does not start with the data of version `old`. Both are the numbers of tags.
+    /// Returns why version `new` does not start with the data of version `old`. Both are the numbers of tags.
     pub fn jump(&self, old: &[u32], new: &[u32]) -> Option<VersionJump> {
         let from = self.series_of(old)?;
         let written = self.series_of(new)?;
         // The tag `8` now means the last series of 8. What runs under that tag can be any of them.
         let to = self.last_of(written);
         let latest_old = self.last_of(from);
-        if to < from || (self.by == Method::Dump && latest_old < to) {
-            return Some(VersionJump { from, to, skipped: None });
-        }
+        let finalized_by = self.finalized_by.clone();
+        let jump = VersionJump { from, to, skipped: None, finalized_by, may_work: false };
 
-        let next_major = Series { major: from.major.saturating_add(1), minor: None };
-        let is_step = self.by == Method::Major && !self.divides(next_major.major);
-        let steps = self.listed().chain(is_step.then_some(next_major));
-        let skipped = steps.filter(|it| latest_old < *it && *it < to).min()?;
-        Some(VersionJump { from, to, skipped: Some(skipped) })
+        if to.precedes(from) {
+            let may_work = self.finalized_by.is_some() && self.first_skipped(to, from).is_none();
+            return Some(VersionJump { may_work, ..jump });
+        }
+        if self.by == Method::Dump && latest_old < to {
+            return Some(jump);
+        }
+        Some(VersionJump { skipped: Some(self.first_skipped(latest_old, to)?), ..jump })
+    }
+
+    /// Returns the first series between two others that an upgrade needs.
+    fn first_skipped(&self, from: Series, to: Series) -> Option<Series> {
+        if self.shortcuts.iter().any(|ends| self.parsed(ends).eq([from, to])) {
+            return None;
+        }
+        let listed = || self.parsed(&self.series).chain(self.parsed(&self.via));
+        let next_major = from.major.saturating_add(1);
+        let is_step = self.by == Method::Major
+            && next_major < to.major
+            && listed().all(|it| it.major != next_major);
+        let steps = listed().chain(self.series_of(&[next_major]).filter(|_| is_step));
+        steps.filter(|it| from < *it && *it < to).min()
     }
 
     /// Returns why some release of `new` might not start with the data of `old`. Ask [`Self::jump`] first.
@@ -97,7 +139,7 @@ impl Upgrade {
         // The tag `8` can have written the data of its last series.
         let from = self.last_of(self.series_of(&written)?);
         let to = self.last_of(self.series_of(&read)?);
-        if to < from || self.jump(&written, &read).is_some() {
+        if to.precedes(from) || self.jump(&written, &read).is_some() {
             return Some(PossibleJump::OtherWriter { from, to });
         }
 
@@ -106,32 +148,55 @@ impl Upgrade {
         let (from, to) = (minor_series(&written)?, minor_series(&read)?);
         let is_unknown_step_back =
             self.by != Method::Dump && to < from && last_read.0[..2] < from[..];
-        let [from, to] = [from, to].map(|[major, minor]| Series { major, minor: Some(minor) });
+        let [from, to] = [from, to].map(|[major, minor]| Series {
+            major,
+            minor: Some(minor),
+            is_minor_release: false,
+        });
         is_unknown_step_back.then_some(PossibleJump::OtherWriter { from, to })
     }
 
-    fn listed(&self) -> impl Iterator<Item = Series> {
-        self.series.iter().filter_map(|it| match parse_tag_version(it)[..] {
-            [major, minor] => Some(Series { major, minor: Some(minor) }),
-            _ => None,
-        })
-    }
-
-    /// Whether a major version has several series.
-    fn divides(&self, major: u32) -> bool {
-        self.listed().any(|it| it.major == major)
+    fn parsed<'a>(&'a self, list: &'a [String]) -> impl Iterator<Item = Series> {
+        list.iter().filter_map(|it| self.series_of(&parse_tag_version(it)))
     }
 
     fn series_of(&self, numbers: &[u32]) -> Option<Series> {
         let major = *numbers.first()?;
-        let minor = if self.divides(major) { numbers.get(1).copied() } else { None };
-        Some(Series { major, minor })
+        let is_listed = self.series.iter().any(|it| parse_tag_version(it).first() == Some(&major));
+        let is_minor_release = self.minors_from.is_some_and(|first| first <= major);
+        let minor = if is_listed || is_minor_release { numbers.get(1).copied() } else { None };
+        Some(Series { major, minor, is_minor_release })
     }
 
     /// Completes a series that lacks its second number.
     fn last_of(&self, series: Series) -> Series {
-        let same = self.listed().filter(|it| series.minor.is_none() && it.major == series.major);
-        same.max().unwrap_or(series)
+        let known =
+            [&self.series, &self.via, &self.last].into_iter().flat_map(|it| self.parsed(it));
+        known
+            .filter(|it| series.minor.is_none() && it.major == series.major)
+            .max()
+            .unwrap_or(series)
+    }
+}
+
+impl Series {
+    /// Whether it is certainly older than an `other`. A tag such as `9` means the newest release of that version.
+    pub fn precedes(self, other: Self) -> bool {
+        self < other && (self.major < other.major || self.minor.is_some())
+    }
+
+    /// Returns its name in an ignore comment.
+    pub fn key(self) -> String {
+        if self.is_minor_release { self.major.to_string() } else { self.to_string() }
+    }
+
+    /// Returns the name in an ignore comment of the step from it `to` another series.
+    pub fn key_of_step(self, to: Self) -> String {
+        if self.major == to.major {
+            format!("{self}-to-{to}")
+        } else {
+            format!("{}-to-{}", self.key(), to.key())
+        }
     }
 }
 

@@ -10,7 +10,7 @@ mod reverts;
 mod spared;
 
 pub use files::Declared;
-pub use spared::{BranchAdditions, MAX_BRANCH_AGE, MIN_AGE, SpareReason};
+pub use spared::{BranchAdditions, MAX_BRANCH_AGE, MIN_AGE, RESTORE_LOCK_SUFFIX, SpareReason};
 
 use std::collections::BTreeSet;
 use std::time::Duration;

@@ -16,6 +16,9 @@ pub const MIN_AGE: Duration = Duration::from_hours(24);
 /// The time without a commit after which a branch counts as abandoned.
 pub const MAX_BRANCH_AGE: Duration = Duration::from_hours(30 * 24);
 
+/// Ends the name of the config with which a release script holds back the callers of a database.
+pub const RESTORE_LOCK_SUFFIX: &str = ".awaits-restore";
+
 /// The sections of a stack file that declare objects which can be removed.
 const SECTIONS: [(&str, Object); 3] =
     [("configs", Object::Config), ("secrets", Object::Secret), ("networks", Object::Network)];
@@ -27,6 +30,8 @@ pub enum SpareReason {
     New,
     /// The branch with this name adds it to a stack file.
     Branch(String),
+    /// It is the lock of a database that waits for its restore.
+    RestoreLock,
 }
 
 /// How a stack file names an object.

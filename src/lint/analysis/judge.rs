@@ -21,7 +21,6 @@ use crate::analysis::suppressions::{
     self, SuppressedFindings, classify_unused, directives, take_refused,
 };
 use crate::analysis::unparsed::UnparsedLines;
-use crate::analysis::value_origin::VariableOrigins;
 use crate::analysis::{
     PreparedDeploy, Request, cluster_rules, debug_log, manual_changes, merge_by_cause, policy,
     private_text,
@@ -277,7 +276,7 @@ impl<'a> Trial<'a, '_> {
         cluster_rules::run(prepared, diff, observer, &unparsed, sources, scope, &mut found);
         // `cluster_rules::run` has stored the facts about the change in `found`. Keep them, because `into_vec` drops
         // them.
-        let change = found.change.clone();
+        let mut change = found.change.clone();
         // If the user names a Docker version but no nodes, the rules about versions run on assumed nodes.
         super::engine::run_on_assumed(prepared, sources, scope, &mut found);
 
@@ -311,9 +310,9 @@ impl<'a> Trial<'a, '_> {
         // Stage 4: apply the ignore comments. This can add findings, such as `unused-ignore`.
         let SuppressedFindings { all: silenced, unnamed_impacts } =
             self.apply_comments(&mut findings, &unparsed, &stack_assumptions);
-        let label =
-            prepared.context.variable_origins.and_then(VariableOrigins::label_of_environment);
-        rules::offer_partial_releases(&mut findings, stack, label.as_deref());
+        if let Some((diff, facts)) = diff.zip(change.as_mut()) {
+            super::release::settle(&mut findings, &silenced, facts, diff, prepared, sources);
+        }
 
         // Stage 5: give each finding the identity by which it is recognized in another commit, and sort the list.
         let findings = identify(findings, stack, sources, environment);

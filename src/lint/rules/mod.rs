@@ -93,10 +93,10 @@ pub use rollout::orphaned_service::{
 };
 pub use rollout::partial_release::offer_all as offer_partial_releases;
 pub use rollout::restarts::SEE_STEPS;
+pub(crate) use rollout::scale_overwritten::excuse_stopped_writers;
 pub use security::insecure_admin_interface::admin_ports;
 pub use shared::first_start::warn_about_kept_values;
 pub use shared::overwritten::is_overwritten_placeholder;
-pub use storage::data_left_behind::of_recent_updates as recently_left_data;
 pub use storage::mounted_config_changed::{ConfigUptake, MountedFile};
 pub use topic::RuleTopic;
 

@@ -1,6 +1,6 @@
 //! Judges a deploy that follows an earlier state.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::plan::diff::{self, Diff};
 use swarm_plan_core::source::{Files, Sources};
@@ -316,7 +316,10 @@ fn collect_change_facts(
     for_change_review(ChangeFacts {
         routes,
         stale_calls: stale::of_deploy(diff, stack, old.specs().facts.stack.as_deref()),
-        recently_left_data: swarm_plan_lint::rules::recently_left_data(diff, stack),
+        database_callers: match old {
+            OldState::Swarm(swarm) => swarm.real.database_callers(diff.name),
+            OldState::Files(_) => BTreeMap::new(),
+        },
         deploy: compared.map(|it| it.deploy.clone()),
         moved_directories: moved_directories::find(inputs, old_tree, diff),
         files: old_inputs.map(|it| file_edits(new, it, stack, diff, if_accepted)),

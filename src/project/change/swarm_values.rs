@@ -3,12 +3,13 @@
 //! Any variable of a running service can be a password, so reports get only the hashes that a snapshot has. Rules need
 //! the values, as to see that `PGDATA` moves.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::running::{Content, DeployedState};
 use swarm_plan_core::cluster::snapshot::Snapshot;
 use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::swarm::lifetime;
 use swarm_plan_core::swarm::spec::Data;
 
 /// A running or saved swarm, as the old side of a comparison.
@@ -55,6 +56,18 @@ impl RealSwarm {
             state.services.put(name.clone(), service.clone());
         }
         state
+    }
+
+    /// Returns the names of the services, in any stack, that call each database of a `stack`.
+    pub(super) fn database_callers(&self, stack: &str) -> BTreeMap<String, BTreeSet<String>> {
+        let Some(swarm) = &self.revealed else { return BTreeMap::new() };
+        let databases = swarm.services_of(stack).filter(|(_, it)| it.is_database());
+        let callers = databases.map(|(name, database)| {
+            let calling =
+                swarm.services.values().filter(|it| lifetime::calls(&it.spec, &database.spec));
+            (name.to_owned(), calling.map(|it| it.spec.name.clone()).collect())
+        });
+        callers.collect()
     }
 
     /// Whether the rules see values of which the shown state has only hashes.

@@ -1,16 +1,18 @@
 //! Puts each step of a release into words and into commands.
 
 use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_lint::deploy_tools::command::{SOME_STACK, SuggestedCommand, SwarmSelection};
 use swarm_plan_lint::deploy_tools::{DeployFlags, ResolveImage};
 use swarm_plan_lint::rules::advice::SuggestedAction;
-use swarm_plan_lint::rules::framework::finding::DataDestination;
-use swarm_plan_lint::rules::shared::restores::Restore;
+use swarm_plan_lint::rules::shared::restore_lock::name_of_lock;
 
 use crate::review::release::steps::Step;
 use crate::review::release::variables::HOST_VARIABLE;
-use crate::review::release::{ReleaseFacts, ReleaseStep, StepAction, StepCommand, Verification};
+use crate::review::release::{
+    ReleaseFacts, ReleaseStep, StepAction, StepCommand, Verification, stops,
+};
 
 /// Words the steps of one release.
 pub(super) struct CommandWriter<'a> {
@@ -51,49 +53,44 @@ impl<'a> CommandWriter<'a> {
     /// Returns a step in words, so far without commands.
     pub(super) fn step(&self, step: &Step) -> ReleaseStep {
         let specs = self.facts.diff.specs;
-        let name_of = |key: &str| specs.services.get(key).map_or(key, |it| &it.name).to_owned();
-        let shown_key = |key: &&str| specs.facts.shown_key(&name_of(key), key).to_owned();
-        let shown_keys = |keys: &[&str]| keys.iter().map(shown_key).collect::<Vec<_>>().join(", ");
-        let names_of = |keys: &[&str]| keys.iter().map(|it| name_of(it)).collect();
-        let (action, services, text) = match step {
-            Step::Deploy(keys) => {
-                (StepAction::Deploy, names_of(keys), format!("deploy {}", shown_keys(keys)))
-            }
-            Step::RenewLogins(keys) => {
-                let text = format!("renew the registry login of {}", shown_keys(keys));
-                (StepAction::Renew, names_of(keys), text)
-            }
-            Step::Wait(restore) => {
-                (StepAction::Wait, vec![name_of(&restore.service)], self.instruction(restore))
-            }
-            Step::Remove { specs, .. } => {
-                let names: Vec<_> = specs.iter().map(|it| it.name.clone()).collect();
-                let text = format!("remove {}", names.join(", "));
-                (StepAction::Remove, names, text)
-            }
+        let changing = |action, verb: &str, names: Vec<String>, shown: Vec<&str>| ReleaseStep {
+            services: names.iter().map(|it| specs.facts.shown_name(it).to_owned()).collect(),
+            changed_services: names,
+            ..ReleaseStep::new(action, format!("{verb} {}", shown.join(", ")))
         };
-        let shown = services.iter().map(|it| specs.facts.shown_name(it).to_owned()).collect();
-        let changed_services = if action == StepAction::Wait { Vec::new() } else { services };
-        ReleaseStep { action, services: shown, text, commands: Vec::new(), changed_services }
-    }
+        let sending = |action, verb, keys: &[&str]| {
+            let names: Vec<_> =
+                keys.iter().filter_map(|it| specs.services.get(*it)).map(|it| &it.name).collect();
+            let shown = names.iter().map(|it| self.facts.shown_key(it)).collect();
+            changing(action, verb, names.into_iter().cloned().collect(), shown)
+        };
+        let of_lock = |action, verb: &str, database: &str| ReleaseStep {
+            services: vec![specs.facts.shown_name(database).to_owned()],
+            ..ReleaseStep::new(
+                action,
+                format!("{verb} the lock of {}", self.facts.shown_key(database)),
+            )
+        };
 
-    /// Says what to restore, and where.
-    fn instruction(&self, Restore { service, data, is_overdue }: &Restore) -> String {
-        let shown = |storage: &str| self.facts.mask.redact(storage);
-        let place = match &data.destination {
-            DataDestination::Storage(storage) => format!("into {}", shown(storage)),
-            DataDestination::OtherNode => "on its new node".to_owned(),
-            DataDestination::Task => "into its container, which has no volume for it".to_owned(),
-        };
-        let old_files = match (&data.storage, &data.destination) {
-            (Some(storage), DataDestination::OtherNode) => {
-                format!(" (the old files stay in {} on the old node)", shown(storage))
+        match step {
+            Step::Deploy(keys) => sending(StepAction::Deploy, "deploy", keys),
+            Step::RenewLogins(keys) => {
+                sending(StepAction::Renew, "renew the registry login of", keys)
             }
-            (Some(storage), _) => format!(" (the old files stay in {})", shown(storage)),
-            (None, _) => String::new(),
-        };
-        let condition = if *is_overdue { ", unless that is done" } else { "" };
-        format!("restore the data of {service} {place}{old_files}{condition}")
+            Step::AwaitDump(restores) => stops::for_dump(restores, self, self.facts),
+            Step::Lock { database, .. } => of_lock(StepAction::Lock, "create", database),
+            Step::AwaitRestore(restores) => stops::for_restore(restores, self, self.facts),
+            Step::Unlock(database) => of_lock(StepAction::Unlock, "remove", database),
+            Step::Remove { specs: removed, .. } => {
+                let names: Vec<_> = removed.iter().map(|it| it.name.as_str()).collect();
+                changing(
+                    StepAction::Remove,
+                    "remove",
+                    names.iter().map(|&it| it.to_owned()).collect(),
+                    names,
+                )
+            }
+        }
     }
 
     /// Returns the commands of a `step`.
@@ -114,7 +111,16 @@ impl<'a> CommandWriter<'a> {
                     DeployFlags { resolve_image: never.or(Some(ResolveImage::Changed)), ..flags };
                 vec![self.with_stack_file(keys, self.deploy(flags).behind(self.sudo).into())]
             }
-            Step::Wait(_) => Vec::new(),
+            Step::AwaitDump(_) | Step::AwaitRestore(_) => Vec::new(),
+            Step::Lock { database, content } => {
+                let create = SuggestedCommand::create(self.swarm, Object::Config).behind(self.sudo);
+                let input = SuggestedCommand::local("echo").argument(content);
+                vec![StepCommand {
+                    input: Some(input.into()),
+                    text: create.argument(&name_of_lock(database)).text("-").into(),
+                }]
+            }
+            Step::Unlock(database) => vec![self.unlock(database).into()],
             Step::Remove { specs, seconds, .. } => {
                 let names: Vec<_> = specs.iter().map(|it| it.name.as_str()).collect();
                 let wait = seconds.map(|it| format!("sleep {it}"));
@@ -152,11 +158,36 @@ impl<'a> CommandWriter<'a> {
 
     /// Returns the commands with which a script verifies that its review still holds.
     pub(super) fn verification(&self) -> Verification {
+        let dumped: Vec<_> =
+            self.facts.restores().pending.iter().filter(|it| it.needs_dump).collect();
+        let swarm = SuggestedCommand::reading_swarm(self.swarm, "verify-swarm");
+        let swarm = stops::writers_of(&dumped)
+            .iter()
+            .fold(swarm, |command, it| command.option("--stopped", &it.name));
         Verification {
             stack: self.reading_stack("verify-stack").option("--stack", self.facts.diff.name),
             // `sudo` would drop the variables, so the stack is read without it.
-            swarm: SuggestedCommand::reading_swarm(self.swarm, "verify-swarm").behind(self.sudo),
+            swarm: swarm.behind(self.sudo),
         }
+    }
+
+    /// Returns the command that removes the lock of a `database`.
+    pub(super) fn unlock(&self, database: &str) -> String {
+        SuggestedCommand::docker(self.swarm, "config rm")
+            .behind(self.sudo)
+            .argument(&name_of_lock(database))
+            .into()
+    }
+
+    /// Returns the command that gives services these numbers of `replicas`.
+    pub(super) fn scale<'n>(&self, replicas: impl Iterator<Item = (&'n str, u64)>) -> String {
+        let guessed_stack = self.is_name_guessed.then_some(self.facts.diff.name);
+        let start = SuggestedCommand::docker(self.swarm, "service scale").behind(self.sudo);
+        replicas
+            .fold(start, |command, (name, count)| {
+                command.service(&format!("{name}={count}"), guessed_stack)
+            })
+            .into()
     }
 
     /// Returns the command that removes the services with these `names`, if there are any.

@@ -26,6 +26,7 @@ pub(super) fn find(updated: &BTreeSet<&str>, facts: ReleaseFacts) -> Option<Stri
         .or_else(|| running_migration(facts, swarm))
         .or_else(|| member_that_stays_down(diff, dependencies))
         .or_else(|| second_writer(diff))
+        .or_else(|| invisible_lock(facts))
 }
 
 /// Whether a service does not exist yet, or is known to lack a task that serves.
@@ -124,4 +125,14 @@ fn second_writer(diff: &Diff) -> Option<String> {
             old.spec.name
         ))
     })
+}
+
+/// Finds a restore whose lock the next job would not see, so that it would start the callers of an empty database.
+fn invisible_lock(facts: ReleaseFacts) -> Option<String> {
+    let is_blind = facts.script_swarm.is_some() && facts.diff.running.unreadable_lists.configs;
+    let restore = facts.restores().pending.first().filter(|_| is_blind)?;
+    Some(format!(
+        "the restore of {} needs a lock, which is a config: allow access to the configs of the swarm",
+        facts.shown_key(&restore.database)
+    ))
 }

@@ -53,6 +53,7 @@ impl Release {
             }
             if let Some(stop) = part.last().filter(|it| it.action == StepAction::Wait) {
                 listing.push(format!("{opening}{}.", stop.text).into());
+                listing.extend(stop.instructions.iter().cloned());
                 opening = "After that, ";
             }
         }

@@ -1,7 +1,7 @@
 //! A release: the steps that deploy a stack in a safe order, and their commands.
 //!
-//! `steps` decides what the steps are, unless `hazards` finds that following them would do harm. `commands` words them,
-//! after the `variables` that they need, unless an `obstacle` keeps commands from doing what the deploy does. `notes`
+//! `steps` decides what the steps are, unless `hazards` finds that following them would do harm. `commands` and `stops` word
+//! them, after the `variables` that they need, unless an `obstacle` keeps commands from doing what the deploy does. `notes`
 //! adds what they cost. `listing` and `script` only lay out the resulting [`Release`].
 
 mod commands;
@@ -11,6 +11,7 @@ mod notes;
 mod obstacle;
 mod script;
 mod steps;
+mod stops;
 mod variables;
 
 pub(super) use hazards::is_down;
@@ -25,10 +26,12 @@ use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
 use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use swarm_plan_lint::masking::mask::Mask;
 use swarm_plan_lint::rules::shared::order::Dependencies;
+use swarm_plan_lint::rules::shared::restores::Restores;
 use swarm_plan_project::change::reportable::ReportableChange;
 use swarm_plan_project::deploy::DeployInputs;
 
 use crate::review::diff_review::DiffReview;
+use crate::review::order::CaptionedLines;
 use crate::review::release::commands::CommandWriter;
 
 /// The steps that deploy a stack in a safe order. Its texts have no private values.
@@ -78,6 +81,9 @@ pub(crate) struct ReleaseStep {
     /// The real names of the services that it deploys or removes.
     #[serde(skip)]
     changed_services: Vec<String>,
+    /// How a person does what it waits for.
+    #[serde(skip)]
+    instructions: Vec<CaptionedLines>,
 }
 
 /// What a step of a release does.
@@ -87,8 +93,12 @@ pub(crate) struct ReleaseStep {
 pub(crate) enum StepAction {
     /// It deploys services, and waits until they run.
     Deploy,
-    /// It waits for a person, who restores a database.
+    /// It waits for a person, who dumps or restores a database.
     Wait,
+    /// It creates the config that holds back the callers of a database until its restore.
+    Lock,
+    /// It removes that config, because the database has gone back to its old storage.
+    Unlock,
     /// It removes services that have left the stack file.
     Remove,
     /// It gives unchanged services the current registry login.
@@ -115,6 +125,35 @@ struct ReleaseFacts<'a> {
     script_swarm: Option<&'a SwarmSelection>,
     /// It hides private values even with `--show-secrets`, because commands end up in files and logs.
     mask: &'a Mask,
+}
+
+impl<'a> ReleaseFacts<'a> {
+    fn restores(self) -> &'a Restores {
+        static NONE: Restores = Restores { pending: Vec::new(), abandoned: Vec::new() };
+        self.change.outcome.report.change.as_ref().map_or(&NONE, |it| &it.restores)
+    }
+
+    /// Returns the key of the service with this `name`, or that name if it belongs to another stack.
+    fn shown_key(self, name: &'a str) -> &'a str {
+        let specs = self.diff.specs;
+        let key =
+            specs.services.iter().find(|(_, it)| it.name == name).map_or(name, |(key, _)| key);
+        specs.facts.shown_key(name, key)
+    }
+}
+
+impl ReleaseStep {
+    /// Returns a step without services and commands.
+    fn new(action: StepAction, text: String) -> Self {
+        Self {
+            action,
+            text,
+            services: Vec::new(),
+            commands: Vec::new(),
+            changed_services: Vec::new(),
+            instructions: Vec::new(),
+        }
+    }
 }
 
 impl Release {
@@ -171,7 +210,8 @@ impl Release {
 
     /// Returns the names of the databases for whose restore it stops.
     pub(crate) fn restored_services(&self) -> impl Iterator<Item = &String> {
-        self.steps.iter().filter(|it| it.action == StepAction::Wait).flat_map(|it| &it.services)
+        let last_stop = self.steps.iter().rfind(|it| it.action == StepAction::Wait);
+        last_stop.into_iter().flat_map(|it| &it.services)
     }
 }
 

@@ -3,29 +3,52 @@
 use swarm_plan_core::plan::diff::{Object, Outcome};
 use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_lint::rules::shared::restores::Restore;
 
 use crate::review::release::ReleaseFacts;
 use crate::review::release::commands::cost_of_removal;
 use crate::review::release::steps::Step;
+use crate::review::release::stops::unscalable_callers;
 use crate::review::text::join_abbreviated;
 
 /// Returns the sentences about what the `steps` need first, and what they cost.
 pub(super) fn of_steps(steps: &[Step], facts: ReleaseFacts) -> Vec<String> {
+    let waits_for_dump = matches!(steps.first(), Some(Step::AwaitDump(_)));
     let mut notes = Vec::new();
     for step in steps {
         match step {
-            Step::Wait(restore) if !restore.is_overdue => notes.push(format!(
-                "Before the first step, stop the writers and dump the data that {} needs, because the steps stop for its restore.",
-                restore.service
-            )),
-            Step::Remove { specs, is_for_heir, .. } => {
-                notes.extend(specs.iter().filter_map(|it| cost_of_removal(it, *is_for_heir, facts.diff)));
+            Step::AwaitRestore(restores) if !waits_for_dump => {
+                notes.extend(last_chance_to_dump(restores, facts))
             }
-            Step::Deploy(_) | Step::RenewLogins(_) | Step::Wait(_) => {}
+            Step::Remove { specs, is_for_heir, .. } => {
+                notes.extend(
+                    specs.iter().filter_map(|it| cost_of_removal(it, *is_for_heir, facts.diff)),
+                );
+            }
+            Step::Deploy(_)
+            | Step::RenewLogins(_)
+            | Step::AwaitDump(_)
+            | Step::Lock { .. }
+            | Step::AwaitRestore(_)
+            | Step::Unlock(_) => {}
         }
     }
     notes.extend(members_without_check(facts));
     notes.iter().map(|it| facts.mask.message(it)).collect()
+}
+
+/// Returns the sentences about the databases that the steps replace without a stop, because no writer runs.
+fn last_chance_to_dump(restores: &[&Restore], facts: ReleaseFacts) -> Vec<String> {
+    let replaced: Vec<_> = restores.iter().copied().filter(|it| it.needs_dump).collect();
+    if replaced.is_empty() {
+        return Vec::new();
+    }
+    let names = join_abbreviated(
+        &replaced.iter().map(|it| facts.shown_key(&it.database)).collect::<Vec<_>>(),
+    );
+    let sentence =
+        format!("No writer of {names} runs, so the steps assume that you have dumped the data.");
+    std::iter::once(sentence).chain(unscalable_callers(&replaced, facts)).collect()
 }
 
 /// Returns a sentence about the members of a cluster whose steps can end too early.

@@ -69,7 +69,7 @@ impl Release {
                 Some(index) => block(&self.steps[index..], verification, hashes),
             }));
         }
-        parts.push(stop.map_or_else(|| self.ending(), |index| waiting(&self.steps[index])));
+        parts.push(stop.map_or_else(|| self.ending(), |index| waiting(&self.steps[index], index)));
         parts.join("\n\n") + "\n"
     }
 
@@ -118,9 +118,21 @@ fn block(
     lines.join("\n")
 }
 
-/// Returns the lines that tell a person what to do at a `stop`, and end the script.
-fn waiting(stop: &ReleaseStep) -> String {
-    format!("{}\nexit {WAITING}", say(&format!("Now {}.", stop.text)))
+/// Returns the lines that tell a person what to do at a `stop`, and end the script. `done` steps precede it.
+fn waiting(stop: &ReleaseStep, done: usize) -> String {
+    let mut lines = vec![say(&format!("Now {}.", stop.text))];
+    for instruction in &stop.instructions {
+        lines.push(say(&instruction.text));
+        lines.extend(instruction.lines.iter().map(|it| say(&format!("  {it}"))));
+    }
+    let progress = if done == 0 {
+        "without a change".to_owned()
+    } else {
+        format!("after {}", format_count(done, "step"))
+    };
+    lines.push(say(&format!("Stopped {progress}. When you are done, run the deploy job again.")));
+    lines.push(format!("exit {WAITING}"));
+    lines.join("\n")
 }
 
 /// Returns the command that prints a `text` as it is. `echo` would interpret backslashes.

@@ -13,7 +13,7 @@ use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::shared::order::Dependencies;
 use swarm_plan_lint::rules::shared::removal::heirs;
-use swarm_plan_lint::rules::shared::restores::{self, Restore};
+use swarm_plan_lint::rules::shared::restores::{Restore, Restores};
 
 use crate::review::release::ReleaseFacts;
 
@@ -29,7 +29,14 @@ pub(super) enum Step<'a> {
     Deploy(Vec<&'a str>),
     /// Sends the unchanged services with these keys again, so that they get the current registry login.
     RenewLogins(Vec<&'a str>),
-    Wait(Restore),
+    /// Waits until the writers of these databases have stopped.
+    AwaitDump(Vec<&'a Restore>),
+    /// Creates the lock of a database, with this content.
+    Lock { database: &'a str, content: &'a str },
+    /// Waits until the locks of these databases are gone.
+    AwaitRestore(Vec<&'a Restore>),
+    /// Removes the lock of this database, which has gone back to its old storage.
+    Unlock(&'a str),
     Remove {
         specs: Vec<&'a ServiceSpec>,
         /// Whether it makes room for a service of the next step.
@@ -44,7 +51,11 @@ impl<'a> Step<'a> {
     pub(super) fn sent_keys(&self) -> &[&'a str] {
         match self {
             Self::Deploy(keys) | Self::RenewLogins(keys) => keys,
-            Self::Wait(_) | Self::Remove { .. } => &[],
+            Self::AwaitDump(_)
+            | Self::Lock { .. }
+            | Self::AwaitRestore(_)
+            | Self::Unlock(_)
+            | Self::Remove { .. } => &[],
         }
     }
 }
@@ -58,25 +69,41 @@ pub(super) fn in_order<'a>(
     let diff = facts.diff;
     let keys: FxHashMap<&str, &str> =
         diff.specs.services.iter().map(|(key, it)| (&*it.name, &**key)).collect();
-    let mut released: BTreeSet<&str> =
-        updated.iter().copied().chain(with_moving_tags(facts)).collect();
+    let Restores { pending, abandoned } = facts.restores();
+    let is_restored = |name: &str| pending.iter().any(|it| it.database == name);
+    // A new lookup of its tag could restart a database in the middle of the restore.
+    let moving = with_moving_tags(facts).filter(|it| !is_restored(it));
+    let mut released: BTreeSet<&str> = updated.iter().copied().chain(moving).collect();
     if released.is_empty() {
         released.extend(carrier_of_objects(diff));
     }
 
     let mut pruned = pruned(diff);
-    let mut restores = needed_restores(facts);
-    let mut steps = Vec::new();
-    if !released.is_empty() {
-        steps.extend(restores.extract_if(.., |it| it.is_overdue).map(Step::Wait));
-    }
-    for names in order.steps(&released) {
-        steps.extend(removal_for_heirs(&names, &mut pruned, diff));
-        let services: Vec<&str> = names.iter().filter_map(|it| keys.get(it).copied()).collect();
-        let due: Vec<_> = restores.extract_if(.., |it| services.contains(&&*it.service)).collect();
-        steps.push(Step::Deploy(services));
-        steps.extend(due.into_iter().map(Step::Wait));
-    }
+    let mut deploy = |services: &BTreeSet<&'a str>| {
+        let mut steps = Vec::new();
+        for names in order.steps(services) {
+            steps.extend(removal_for_heirs(&names, &mut pruned, diff));
+            steps.push(Step::Deploy(names.iter().filter_map(|it| keys.get(it).copied()).collect()));
+            let returned = abandoned.iter().filter(|it| names.contains(&&*it.returning));
+            steps.extend(returned.map(|it| Step::Unlock(&it.database)));
+        }
+        steps
+    };
+
+    let (held_back, free): (BTreeSet<&str>, _) = released.iter().copied().partition(|name| {
+        !is_restored(name) && pending.iter().any(|it| waits_for(name, it, order))
+    });
+    // The lock of another stack stops this release only if it holds something back.
+    let awaited = pending.iter().filter(|restore| {
+        keys.contains_key(&*restore.database)
+            || held_back.iter().any(|it| waits_for(it, restore, order))
+    });
+    let awaited: Vec<_> = awaited.collect();
+
+    let mut steps = before_databases(&released, facts);
+    steps.extend(deploy(&free));
+    steps.extend((!awaited.is_empty()).then_some(Step::AwaitRestore(awaited)));
+    steps.extend(deploy(&held_back));
     // The other services answer their callers and their routes until the new version has taken over.
     if !pruned.is_empty() {
         steps.push(Step::Remove { specs: pruned, is_for_heir: false, seconds: None });
@@ -86,6 +113,33 @@ pub(super) fn in_order<'a>(
         steps.push(Step::RenewLogins(with_old_logins));
     }
     steps
+}
+
+/// Returns the steps that precede all deploys: the stop for the dumps, and the changes of locks.
+fn before_databases<'a>(released: &BTreeSet<&str>, facts: ReleaseFacts<'a>) -> Vec<Step<'a>> {
+    let Restores { pending, abandoned } = facts.restores();
+    let mut steps = Vec::new();
+    if pending.iter().any(Restore::waits_for_writers) {
+        steps.push(Step::AwaitDump(pending.iter().filter(|it| it.needs_dump).collect()));
+    }
+
+    // A job that is killed after it has replaced the database must leave the lock. A comparison with Git cannot know
+    // whether one exists.
+    if facts.diff.running.is_real_swarm() {
+        let locks = pending.iter().filter_map(|it| {
+            Some(Step::Lock { database: &it.database, content: it.new_lock.as_ref()? })
+        });
+        steps.extend(locks);
+    }
+    let unmoved = abandoned.iter().filter(|it| !released.contains(&*it.returning));
+    steps.extend(unmoved.map(|it| Step::Unlock(&it.database)));
+    steps
+}
+
+/// Whether the `order` puts the service with this `name` after the database of a `restore`, or after one of its callers.
+fn waits_for(name: &str, restore: &Restore, order: &Dependencies) -> bool {
+    restore.callers.contains(name)
+        || order.follows_any(name, |it| it == restore.database || restore.callers.contains(it))
 }
 
 /// Returns the keys of the services that are not `released`, but that a script has to give the current registry login.
@@ -173,13 +227,6 @@ fn all_findings(facts: ReleaseFacts<'_>) -> impl Iterator<Item = &Finding> {
     let report = &facts.change.outcome.report;
     let all = report.findings.iter().chain(report.silenced.iter().map(|it| &it.finding));
     all.flat_map(|it| once(it).chain(&it.stage.parts))
-}
-
-fn needed_restores(facts: ReleaseFacts) -> Vec<Restore> {
-    let ReleaseFacts { change, diff, dependencies, .. } = facts;
-    change.outcome.report.change.as_ref().map_or_default(|it| {
-        restores::needed(all_findings(facts), it, diff, &change.prepared.stack, dependencies)
-    })
 }
 
 /// Returns the names of the services that have left the stack file, and that keep running for lack of `--prune`.

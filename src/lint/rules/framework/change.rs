@@ -12,7 +12,7 @@ use crate::behavior::calls::stale::StaleCall;
 use crate::behavior::revert::Reverts;
 use crate::behavior::running_commit::ServiceHistories;
 use crate::rules::framework::changed_file_gap_reason::ChangedFileGapReason;
-use crate::rules::framework::finding::LeftData;
+use crate::rules::shared::restores::Restores;
 
 /// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
 #[derive(Clone, Debug, Default)]
@@ -23,8 +23,11 @@ pub struct ChangeFacts {
     pub routes: Vec<RouteChange>,
     /// The calls of old tasks that fail until the update ends. Finding them takes the running values, which no report has.
     pub stale_calls: Vec<StaleCall>,
-    /// The data that a recent update of a running service has left behind, by the key of that service.
-    pub recently_left_data: BTreeMap<String, LeftData>,
+    /// The running callers of each running database of the stack, by their names. Rules cannot read the variables of other
+    /// stacks.
+    pub database_callers: BTreeMap<String, BTreeSet<String>>,
+    /// It follows from the findings, so it is empty while the rules run.
+    pub restores: Restores,
     /// The name of a stack in a real swarm that this new one seems to replace, although no compared commit shows that.
     pub abandoned_stack: Option<String>,
     /// The new source of each bind mount whose committed files have moved there, by its old source.

@@ -53,18 +53,27 @@
 //! swarm-plan assumes that the service was scaled by hand if none of the last 30 revisions has the running number
 //! of replicas. Without that history, as in a shallow clone, it only reports services that don't set `replicas`.
 //!
+//! With `diff --script`, a service at 0 replicas isn't reported if it was probably
+//! [stopped for a restore](../deploying.md#stopping-for-a-restore): its database is moving, has a lock, has moved within 24
+//! hours, or was updated after the service.
+//!
 //! ## Source
 //!
 //! moby, `daemon/cluster/convert/service.go`; docker/cli, `cli/compose/convert`.
 
 use swarm_plan_core::plan::diff::{Diff, FieldNote};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::swarm::spec::Mode;
 
 use crate::behavior::manual_change::{REPLICAS_PATH, overwritten};
 use crate::behavior::message_format::backticked;
 use crate::rules::framework::diagnostic::Severity;
+use crate::rules::framework::finding::Finding;
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
+use crate::rules::shared::restores::DatabaseCallers;
+use crate::rules::storage::data_left_behind::has_just_moved;
 
 pub(crate) const RULE: Rule = Rule {
     id: "scale-overwritten",
@@ -105,4 +114,40 @@ fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
             finding.note(why).help(format!("write `replicas: {old}` to keep the current number"));
         }
     }
+}
+
+/// Drops the `findings` about writers that were stopped for a restore. The script has asked for that, and starts them
+/// again when it is safe.
+pub(crate) fn excuse_stopped_writers(
+    findings: &mut Vec<Finding>,
+    callers: &DatabaseCallers,
+    stack: &Stack,
+) {
+    let DatabaseCallers { diff, facts, .. } = *callers;
+    let updated_at = &stack.context.inventory.reported.updated_at;
+    let was_stopped_for_restore = |writer: &String| {
+        let mut databases = diff.running.services.values().filter(|it| it.is_database());
+        let has_stopped_for = |database: &String| {
+            facts.restores.abandoned.iter().any(|it| it.database == *database)
+                || updated_at
+                    .get(database)
+                    .zip(updated_at.get(writer))
+                    .is_some_and(|(later, earlier)| later > earlier)
+        };
+        facts.restores.pending.iter().any(|it| it.callers.contains(writer))
+            || databases.any(|it| {
+                (has_stopped_for(&it.spec.name) || has_just_moved(it, stack))
+                    && callers.of(&it.spec.name).contains(writer)
+            })
+    };
+    let is_stopped = |name: &&String| {
+        let mode = diff.running.service(name).map(|it| &it.spec.mode);
+        matches!(mode, Some(Mode::Replicated(it)) if it.replicas == Some(0))
+    };
+
+    findings.retain(|finding| {
+        let spec = finding.service.as_ref().and_then(|key| diff.specs.services.get(key));
+        let name = spec.map(|it| &it.name);
+        finding.rule != RULE.id || !name.filter(is_stopped).is_some_and(was_stopped_for_restore)
+    });
 }

@@ -27,6 +27,7 @@ pub(crate) mod node_agent;
 pub mod order;
 pub(crate) mod overwritten;
 pub mod removal;
+pub mod restore_lock;
 pub mod restores;
 pub(crate) mod running_twin;
 pub(crate) mod socket;

@@ -1,79 +1,227 @@
 //! The databases that somebody has to fill before a release can go on.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
 
+use swarm_plan_core::cluster::TaskState;
+use swarm_plan_core::cluster::running::{RunningService, belongs_to_stack};
 use swarm_plan_core::image::Kind;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::swarm::lifetime;
+use swarm_plan_core::swarm::lifetime::{self, Lifetime};
+use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::finding::{Finding, LeftData};
 use crate::rules::shared::clusters::store;
 use crate::rules::shared::order::Dependencies;
+use crate::rules::shared::restore_lock::{RestoreLock, content_of_lock};
 
-/// One `docker stack deploy` updates its services within this time, in random order.
-const SAME_DEPLOY: Duration = Duration::from_secs(2);
+/// What a deploy has to do with restores.
+#[derive(Clone, Debug, Default)]
+pub struct Restores {
+    /// The databases that hold back their callers.
+    pub pending: Vec<Restore>,
+    pub abandoned: Vec<AbandonedRestore>,
+}
 
-/// A database with callers that starts without its data.
+/// A database with callers that will start without its data, or that has a lock.
 #[derive(Clone, Debug)]
 pub struct Restore {
-    /// The key of the database.
-    pub service: String,
-    pub data: LeftData,
-    /// Whether an earlier deploy has already started it, so that all steps have to wait.
-    pub is_overdue: bool,
+    /// Its name in the swarm. It can belong to another stack.
+    pub database: String,
+    /// What this deploy leaves behind. `None` if an earlier one has moved the database.
+    pub data: Option<LeftData>,
+    /// The content of the lock to create. `None` if the lock exists.
+    pub new_lock: Option<String>,
+    /// Whether the database still runs on its old storage, so that its writers have to stop for the dump.
+    pub needs_dump: bool,
+    /// The services that call it now or after the deploy, in any stack.
+    pub callers: BTreeSet<String>,
+    pub writers: Vec<Writer>,
+    /// The other callers that have a running task, such as jobs and global services.
+    pub unscalable_callers: Vec<String>,
 }
 
-/// Returns the restores that a deploy needs, one for each database. `findings` include those that comments accept.
-pub fn needed<'a>(
-    findings: impl Iterator<Item = &'a Finding>,
-    facts: &ChangeFacts,
-    diff: &Diff,
-    stack: &Stack,
-    dependencies: &Dependencies,
-) -> Vec<Restore> {
-    let mut left = BTreeMap::new();
-    for (key, data) in findings.filter_map(|it| it.service.as_ref().zip(it.left_data())) {
-        left.entry(key).or_insert((data, false));
-    }
-    for (key, data) in &facts.recently_left_data {
-        left.entry(key).or_insert((data, true));
-    }
-
-    let restores = left.into_iter().filter_map(|(key, (data, is_overdue))| {
-        store(stack.service(key)?).filter(|it| it.kind == Kind::Database)?;
-        let name = &diff.specs.services.get(key)?.name;
-        let callers = callers(name, diff, dependencies);
-        // A release that has reached a caller has already passed the stop.
-        let has_gone_on = is_overdue && callers.iter().any(|it| is_updated_since(it, name, stack));
-        (!callers.is_empty() && !has_gone_on).then(|| Restore {
-            service: key.clone(),
-            data: data.clone(),
-            is_overdue,
-        })
-    });
-    restores.collect()
+/// A replicated caller of a database.
+#[derive(Clone, Debug)]
+pub struct Writer {
+    pub name: String,
+    pub replicas: u64,
+    /// Whether it has a running task on a node that is up. `docker service scale` returns before that has ended.
+    pub has_task: bool,
 }
 
-/// Returns the services that call a `database` after the deploy or now, also from other stacks.
-fn callers<'a>(
-    database: &'a str,
+/// A lock that is no longer needed, because the deploy goes back to the old storage.
+#[derive(Clone, Debug)]
+pub struct AbandonedRestore {
+    /// The name of the service that has the lock.
+    pub database: String,
+    /// The name of the service that gets the old storage.
+    pub returning: String,
+}
+
+/// Finds the callers of the databases of one deploy.
+pub(crate) struct DatabaseCallers<'a> {
+    pub diff: &'a Diff<'a>,
+    pub facts: &'a ChangeFacts,
+    pub dependencies: &'a Dependencies,
+}
+
+impl DatabaseCallers<'_> {
+    /// Returns the services that call a `database` after the deploy or now.
+    pub(crate) fn of(&self, database: &str) -> BTreeSet<String> {
+        let Self { diff, facts, dependencies } = *self;
+        let mut callers: BTreeSet<_> = dependencies.users_of(database).map(str::to_owned).collect();
+        callers.extend(facts.database_callers.get(database).into_iter().flatten().cloned());
+        if let Some(running) = diff.running.service(database) {
+            let specs = diff
+                .running
+                .services
+                .values()
+                .map(|it| &it.spec)
+                .chain(diff.specs.services.values());
+            callers.extend(
+                specs.filter(|it| lifetime::calls(it, &running.spec)).map(|it| it.name.clone()),
+            );
+        }
+        callers
+    }
+}
+
+impl Restores {
+    /// Works out the restores of a deploy. `findings` include those that comments accept. `dependencies` is slow, and
+    /// most deploys don't need it.
+    pub(crate) fn of<'a>(
+        findings: impl Iterator<Item = &'a Finding>,
+        facts: &ChangeFacts,
+        diff: &Diff,
+        stack: &Stack,
+        dependencies: impl FnOnce() -> Dependencies,
+    ) -> Self {
+        let mut moves = moved_databases(findings, diff, stack);
+        let locks = RestoreLock::all(diff.running, diff.specs);
+        if moves.is_empty() && locks.is_empty() {
+            return Self::default();
+        }
+
+        let callers = DatabaseCallers { diff, facts, dependencies: &dependencies() };
+        let mut restores = Self::default();
+        for lock in locks {
+            let database = lock.database;
+            if let Some(spec) = returning_service(lock, diff) {
+                moves.remove(spec.name.as_str());
+                restores.abandoned.push(AbandonedRestore {
+                    database: database.to_owned(),
+                    returning: spec.name.clone(),
+                });
+            } else {
+                // A retry with another volume keeps the lock, and with it the record of the first storage.
+                let moved = moves.remove(database);
+                let needs_dump = moved.as_ref().is_some_and(|it| lock.may_record(it.old));
+                restores.pending.push(Restore {
+                    needs_dump,
+                    ..Restore::new(database, moved.as_ref(), &callers)
+                });
+            }
+        }
+        for (database, moved) in &moves {
+            let restore = Restore::new(database, Some(moved), &callers);
+            if !restore.callers.is_empty() {
+                let new_lock = Some(content_of_lock(moved.old, moved.new));
+                restores.pending.push(Restore { new_lock, needs_dump: true, ..restore });
+            }
+        }
+
+        // The lock of another stack matters only to its callers.
+        let is_deployed = |name: &String| diff.specs.services.values().any(|it| it.name == *name);
+        restores
+            .pending
+            .retain(|it| is_deployed(&it.database) || it.callers.iter().any(is_deployed));
+        restores
+    }
+}
+
+impl Restore {
+    fn new(database: &str, moved: Option<&DatabaseMove>, all_callers: &DatabaseCallers) -> Self {
+        let mut callers = all_callers.of(database);
+        // After a rename, the writers still call the old name.
+        callers.extend(moved.iter().flat_map(|it| all_callers.of(&it.old.name)));
+
+        let mut writers = Vec::new();
+        let mut unscalable_callers = Vec::new();
+        for service in callers.iter().filter_map(|it| all_callers.diff.running.service(it)) {
+            let name = service.spec.name.clone();
+            let has_task = service
+                .tasks
+                .iter()
+                .flat_map(|it| &it.all)
+                .any(|it| it.state == TaskState::Running);
+            match replicas_of_writer(service) {
+                Some(replicas) => writers.push(Writer { name, replicas, has_task }),
+                None if has_task => unscalable_callers.push(name),
+                None => {}
+            }
+        }
+
+        let data = moved.map(|it| it.data.clone());
+        Self {
+            database: database.to_owned(),
+            data,
+            new_lock: None,
+            needs_dump: false,
+            callers,
+            writers,
+            unscalable_callers,
+        }
+    }
+
+    /// Whether the data could still change after a dump.
+    pub fn waits_for_writers(&self) -> bool {
+        self.needs_dump && self.writers.iter().any(|it| it.replicas > 0 || it.has_task)
+    }
+}
+
+/// Returns the service with which a deploy gives up the restore that has this `lock`. Only the stack of the database can.
+pub(crate) fn returning_service<'a>(lock: RestoreLock, diff: &Diff<'a>) -> Option<&'a ServiceSpec> {
+    let is_own = diff
+        .running
+        .service(lock.database)
+        .is_none_or(|it| belongs_to_stack(&it.spec.labels, diff.name));
+    if is_own { lock.returning_service(diff.specs) } else { None }
+}
+
+/// Returns the replicas of a caller, unless it cannot be scaled to 0, ends by itself, or is a database too.
+fn replicas_of_writer(service: &RunningService) -> Option<u64> {
+    let Mode::Replicated(mode) = &service.spec.mode else { return None };
+    let is_writer =
+        !service.is_database() && Lifetime::of_spec(&service.spec, []) != Lifetime::OneShot;
+    is_writer.then(|| mode.replicas.unwrap_or(1))
+}
+
+/// An update after which a database lacks its data.
+struct DatabaseMove<'a> {
+    old: &'a ServiceSpec,
+    new: &'a ServiceSpec,
+    data: LeftData,
+}
+
+/// Returns the databases that leave their data behind, by their names.
+fn moved_databases<'a, 'f>(
+    findings: impl Iterator<Item = &'f Finding>,
     diff: &Diff<'a>,
-    dependencies: &'a Dependencies,
-) -> BTreeSet<&'a str> {
-    let mut callers: BTreeSet<_> = dependencies.users_of(database).collect();
-    if let Some(running) = diff.running.service(database) {
-        let specs = diff.running.services.values().map(|it| &it.spec);
-        callers.extend(specs.filter(|it| lifetime::calls(it, &running.spec)).map(|it| &*it.name));
-    }
-    callers
-}
+    stack: &Stack,
+) -> BTreeMap<&'a str, DatabaseMove<'a>> {
+    let parts = findings.flat_map(|it| std::iter::once(it).chain(&it.stage.parts));
+    let moved = parts.filter_map(|finding| {
+        let (key, data) = finding.service.as_ref().zip(finding.left_data())?;
+        store(stack.service(key)?).filter(|it| it.kind == Kind::Database)?;
+        let old = &diff.running.service(&data.owner)?.spec;
+        Some(DatabaseMove { old, new: diff.specs.services.get(key)?, data: data.clone() })
+    });
 
-/// Whether a `caller` was updated together with a `database`, or later.
-fn is_updated_since(caller: &str, database: &str, stack: &Stack) -> bool {
-    let updates = &stack.context.inventory.reported.updated_at;
-    let times = updates.get(caller).zip(updates.get(database));
-    times.is_some_and(|(of_caller, of_database)| *of_caller + SAME_DEPLOY >= *of_database)
+    let mut moves = BTreeMap::new();
+    for database in moved {
+        moves.entry(database.new.name.as_str()).or_insert(database);
+    }
+    moves
 }

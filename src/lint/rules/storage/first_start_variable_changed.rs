@@ -41,18 +41,19 @@
 //! ## Fix
 //!
 //! To change the password, first set the new one in the running database, for example with PostgreSQL's `ALTER ROLE`,
-//! and then deploy with the ignore comment that the report shows. Otherwise, go back to the old secret:
+//! and then deploy the new secret with the ignore comment that the report shows:
 //!
 //! ```yaml good
 //! services:
 //!   db:
 //!     image: postgres:17
+//!     # swarm-plan: ignore[first-start-variable-changed: login_v2] Set with ALTER ROLE
 //!     environment: {POSTGRES_PASSWORD_FILE: /run/secrets/login}
 //!     secrets: [login]
 //!     volumes: ["data:/var/lib/postgresql/data"]
 //!     deploy: {placement: {constraints: [node.hostname == data1]}}
 //! secrets:
-//!   login: {external: true, name: login_v1}
+//!   login: {external: true, name: login_v2}
 //! volumes:
 //!   data: {}
 //! ```

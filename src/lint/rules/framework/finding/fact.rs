@@ -25,7 +25,7 @@ pub(crate) enum FindingFact {
     TasksWillNotStart,
     /// The name in the swarm of the config or secret that its fix renames, because Docker rejects the new content.
     RenamedObject(String),
-    /// The deploy certainly starts its service without this data.
+    /// The deploy certainly separates its service from this data.
     LeavesData(Box<LeftData>),
 }
 
@@ -40,6 +40,8 @@ pub struct FirstStartVariable {
 /// Data that a service will leave behind. The fields are not masked, so they can contain private text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeftData {
+    /// The name of the running service that has the data.
+    pub owner: String,
     /// The volume or the directory that keeps the data. `None` if it is in a task, and is lost with that.
     pub storage: Option<String>,
     pub destination: DataDestination,
@@ -57,9 +59,13 @@ pub enum DataDestination {
 }
 
 impl LeftData {
-    /// Describes the data in a `storage` that stays on its node, while the service moves to another.
-    pub(crate) fn on_node(storage: &str) -> Self {
-        Self { storage: Some(storage.to_owned()), destination: DataDestination::OtherNode }
+    /// Describes the data in a `storage` that stays on the node of its `owner`, while the service moves to another.
+    pub(crate) fn on_node(storage: &str, owner: &str) -> Self {
+        Self {
+            owner: owner.to_owned(),
+            storage: Some(storage.to_owned()),
+            destination: DataDestination::OtherNode,
+        }
     }
 }
 

@@ -47,43 +47,35 @@
 //! Some applications can upgrade their own data, but only one major version at a time. In that case, the finding names
 //! the version to deploy first, and you can keep the volume.
 //!
-//! To upgrade PostgreSQL, follow these steps. They assume the stack `shop`, a service `web` that writes to the
-//! database, and `POSTGRES_USER` and `POSTGRES_DB` both set to `shop`. Without those variables, the role and the database
-//! are both named `postgres`.
+//! To upgrade PostgreSQL, run the [deploy job](../ci.md#a-deploy-job) three times. These steps assume the stack `shop`.
 //!
-//! 1. On a manager, stop every service that writes to the database. `docker service scale` can return while the tasks
-//!    are still running, so wait for them:
+//! 1. Change the image and the volume's name, and add the comment, as shown above. For PostgreSQL 18 and later, mount
+//!    the volume at `/var/lib/postgresql`. Remove any scripts from `/docker-entrypoint-initdb.d`, because the dump has
+//!    what they create. **Run the job.** It changes nothing, and prints the command that stops the writers. Run that on a
+//!    manager. It can return while the tasks are still running, so wait for them:
 //!
 //! ```sh
 //! docker service scale shop_web=0 &&
 //!   while docker service ps --format '{{.CurrentState}}' shop_web | grep -q '^Running'; do sleep 1; done
 //! ```
 //!
-//! 2. On the database's node, dump the data. The dump contains password hashes, so `mktemp` creates a file that only
-//!    you can read. `sed` removes the creation of the role that the new server will already have. Continue only if you
-//!    see `Dumped`:
+//! 2. On the database's node, dump the data. Set `role` and `database` to the values of `POSTGRES_USER` and `POSTGRES_DB`,
+//!    whose default is `postgres`. The dump contains password hashes, so `mktemp` creates a file that only you can read.
+//!    `sed` removes the creation of the role that the new server will already have. Continue only if you see `Dumped`:
 //!
 //! ```sh
+//! role=shop database=shop
 //! old=$(docker ps -q -f label=com.docker.swarm.service.name=shop_db -f volume=shop_data)
 //! dump=$(mktemp ~/shop.sql.XXXXXX) &&
-//!   docker exec "$old" pg_dumpall -U shop > "$dump" &&
-//!   sed -i '1,/^\\connect /{/^CREATE ROLE shop;$/d;}' "$dump" &&
+//!   docker exec "$old" pg_dumpall -U "$role" -l postgres > "$dump" &&
+//!   sed -E -i '1,/^\\connect /{/^CREATE ROLE "?'"$role"'"?;$/d;}' "$dump" &&
 //!   mv "$dump" ~/shop.sql && echo Dumped
 //! ```
 //!
-//! 3. Change the image and the volume's name, and add the comment, as shown above. For PostgreSQL 18 and later, mount
-//!    the volume at `/var/lib/postgresql`. Remove any scripts from `/docker-entrypoint-initdb.d`, because the dump has
-//!    what they create. The deploy will start `web` again, so accept `scale-overwritten` with a comment above that
-//!    service: `# swarm-plan: ignore[scale-overwritten: 0] Stopped for the upgrade`.
+//! 3. **Run the job again.** It creates a lock, which holds back the migration and the writers, and deploys the new
+//!    database.
 //!
-//! 4. Write the release script and run it. It deploys the database, stops with exit code 3, and prints the command that
-//!    continues the release:
-//!
-//! ```sh
-//! swarm-plan diff --live --script release.sh -c stack.yml shop && sh release.sh
-//! ```
-//!
-//! 5. On the database's node, restore the dump. On its first start, the image runs a temporary server that doesn't
+//! 4. In the shell of step 2, restore the dump. On its first start, the image runs a temporary server that doesn't
 //!    listen on TCP, so the loop waits for the real one. `dropdb` removes the empty database that the image has
 //!    created, so never run it once `web` has started. Leave that line out if the database is `postgres`:
 //!
@@ -91,31 +83,34 @@
 //! new=$(docker ps -q -f label=com.docker.swarm.service.name=shop_db -f volume=shop_data-17)
 //! test -s ~/shop.sql &&
 //!   docker exec "$new" timeout 120 sh -c 'until pg_isready -q -h 127.0.0.1; do sleep 1; done' &&
-//!   docker exec "$new" dropdb -U shop shop &&
-//!   docker exec -i "$new" psql -X -q -U shop -d postgres -v ON_ERROR_STOP=1 < ~/shop.sql > /dev/null &&
-//!   docker exec "$new" vacuumdb -U shop --all --analyze-only && echo Restored
+//!   docker exec "$new" dropdb -U "$role" "$database" &&
+//!   docker exec -i "$new" psql -X -q -U "$role" -d postgres -v ON_ERROR_STOP=1 < ~/shop.sql > /dev/null &&
+//!   docker exec "$new" vacuumdb -U "$role" --all --analyze-only && echo Restored
 //! ```
 //!
 //! Continue only if you see `Restored`. Otherwise, fix the cause. If the restore had begun, repeat from step 3 with
-//! another new volume, and update the names in the comment and in the `volume` filter.
+//! another new volume, and update the names in the comment and in the `volume` filter. To give up, revert the commit.
 //!
-//! 6. The dump doesn't include `postgresql.conf` or `pg_hba.conf`, so repeat any changes that you made to them. If the
+//! 5. The dump doesn't include `postgresql.conf` or `pg_hba.conf`, so repeat any changes that you made to them. If the
 //!    old server stored MD5 passwords, which was the default before PostgreSQL 14, set them again with `\password` in
-//!    `psql`, or the new server will reject the logins. Then run the command that the script printed, such as:
+//!    `psql`, or the new server will reject the logins. Then remove the lock, and **run the job a third time**:
 //!
 //! ```sh
-//! sh release.sh 3
+//! docker config rm shop_db.awaits-restore
 //! ```
 //!
-//! When the application works, delete `~/shop.sql*` and the comment about `scale-overwritten`. Keep the volume
-//! `shop_data` until you have a backup of the new database.
+//! When the application works, delete `~/shop.sql*`. Keep the volume `shop_data` until you have a backup of the new
+//! database.
 //!
 //! ## Details
 //!
 //! The supported upgrades depend on the application:
 //!
 //! - PostgreSQL only reads data from the same major version.
-//! - MongoDB and Elasticsearch also read data from the previous major version.
+//! - MongoDB can't skip a major version, or 8.0. The tag `8` means 8.3. Run `setFeatureCompatibilityVersion` after each step.
+//!   One step back is a warning, because it works unless that command has run or the newer version has created the data.
+//! - Elasticsearch can't skip 7.17 or 8.19, except from 8.18 to 9.0. OpenSearch can't skip a major version. Neither goes
+//!   back to an earlier minor version.
 //! - Nextcloud can't skip a major version.
 //! - MySQL can't skip 5.7, 8.0, 8.4 or 9.7.
 //! - Redis and Valkey can't read a dump in a newer format, which came with Redis 7.0, 7.2, 7.4, 8.6, 8.8, 8.10 and
@@ -124,6 +119,8 @@
 //!   server isn't reported if its persistence is turned off, or if its dump doesn't reach the next task, as in a
 //!   `tmpfs` volume.
 //! - MinIO and its fork can't read a single drive in the format from before October 2022.
+//!
+//! Patch releases are not compared, although Elasticsearch, OpenSearch, MySQL and Nextcloud can refuse an earlier one.
 //!
 //! A tag without a version, such as `latest` or `alpine`, can mean the newest release that swarm-plan knows, or any later
 //! one. It is a warning if only some of those can't read the data, as from `postgres:19` to `postgres:latest`, or from
@@ -158,7 +155,7 @@ use crate::behavior::mounts::data_mount;
 use crate::behavior::services;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::{Finding, Stated};
+use crate::rules::framework::finding::{Finding, Help, Stated};
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster,
 };
@@ -305,21 +302,32 @@ fn report<'f>(
     may_be_return: bool,
     context: &'f mut RuleContext,
 ) -> &'f mut Finding<Stated> {
-    let VersionJump { from: was, to: is, skipped } = jump;
+    const DUMP: &str = "dump the data with the old version, then restore it into a new volume";
+
+    let VersionJump { from: was, to: is, skipped, finalized_by, may_work } = jump;
     let product = known.title();
-    let message = format!("{product} {is} will not start with data from {product} {was}");
-    let help = match skipped {
-        Some(step) => format!("deploy {product} {step} first, and let it upgrade the data"),
-        None => "dump the data with the old version, then restore it into a new volume".to_owned(),
+    let outcome = if *may_work { "might not" } else { "will not" };
+    let message = format!("{product} {is} {outcome} start with data from {product} {was}");
+    let help = match (skipped, finalized_by) {
+        (Some(step), Some(command)) => {
+            format!("deploy {product} {step} first, and upgrade the data with `{command}`").into()
+        }
+        (Some(step), None) => {
+            format!("deploy {product} {step} first, and let it upgrade the data").into()
+        }
+        (None, Some(command)) if *may_work => Help::from(DUMP).provided(&format!(
+            "{product} {was} has created the data, or has upgraded it with `{command}`"
+        )),
+        (None, _) => Help::from(DUMP),
     };
 
     // The comment of an earlier upgrade to this version must not accept the way back to it.
-    let version = if is < was { format!("{was}-to-{is}") } else { is.to_string() };
+    let version = if is.precedes(*was) { was.key_of_step(*is) } else { is.key() };
     // A copy in a private registry may migrate the data itself.
     context
         .draft()
         .with_acceptance_keys([version])
-        .assuming_if(known.is_copy() || may_be_return, Assumption::Likely)
+        .assuming_if(known.is_copy() || may_be_return || *may_work, Assumption::Likely)
         .report(span, message)
         .help(help)
 }

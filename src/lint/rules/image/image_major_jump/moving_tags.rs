@@ -43,14 +43,14 @@ pub(super) fn report<'f>(
                 "this tag can mean a later {product}, which might not start with data from {product} {from}"
             ),
             Help::from(format!("keep version {from} in the tag")),
-            format!("{from}-to-latest"),
+            format!("{}-to-latest", from.key()),
         ),
         PossibleJump::OtherWriter { from, to } => (
             format!(
                 "{product} {to} might not start, because its data can be from {product} {from}"
             ),
             Help::from("use the version that wrote the data").or(DUMP),
-            format!("{from}-to-{to}"),
+            from.key_of_step(*to),
         ),
     };
     let draft = context.draft().with_acceptance_keys([key]).assuming(Assumption::Likely);

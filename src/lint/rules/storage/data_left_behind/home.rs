@@ -91,7 +91,9 @@ impl<'a> DataHomes<'a> {
         let needs_no_deploy = change.fields.is_empty() && self.running.spec.name == self.new.name;
         let finding = self.report(&self.running.spec, message, needs_no_deploy, context);
         finding.help(help);
-        finding.add_facts((!needs_no_deploy).then(|| LeftData::on_node(name).into()));
+        finding.add_facts(
+            (!needs_no_deploy).then(|| LeftData::on_node(name, &self.running.spec.name).into()),
+        );
         true
     }
 

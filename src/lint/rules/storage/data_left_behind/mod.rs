@@ -64,7 +64,8 @@
 //! data. With `--live`, the finding is info-level if your change undoes the last deployment.
 //!
 //! If a database with callers leaves its data behind, the [steps of a release](../deploying.md#stopping-for-a-restore)
-//! stop for its restore, even if a comment accepts the finding.
+//! stop for its restore, even if a comment accepts the finding. While the lock for that restore exists, the rule warns about
+//! a deployment without `--script`, which would start the callers.
 //!
 //! This rule needs an earlier version to compare with, as in `diff`, the hook, the editor and `check --live`.
 //!
@@ -73,32 +74,32 @@
 //! [Volumes with a service](https://docs.docker.com/engine/storage/volumes/#start-a-service-with-volumes).
 
 mod home;
+mod locked;
 mod moved;
 mod replaced;
 mod restart;
 mod returns;
 mod reverted;
 
-use std::collections::BTreeMap;
-
+use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_core::plan::local_volumes;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::neighborhood::StackName;
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
-use swarm_plan_core::swarm::lifetime;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::behavior::revert::{RECENT, before_last_update};
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::finding::LeftData;
 use crate::rules::framework::rule::{
     ChangeRole, Check, Group, Rule, RuleContext, RuleImpact, RuleTag, StackOnCluster,
 };
 use crate::rules::shared::data::data_mounts;
+use crate::rules::shared::restore_lock::RestoreLock;
+use crate::rules::shared::restores::returning_service;
 use crate::rules::storage::data_left_behind::home::DataHomes;
 
 pub(crate) const RULE: Rule = Rule {
@@ -118,7 +119,18 @@ pub(crate) const RULE: Rule = Rule {
 /// Looks for the two ways in which a deploy separates a service from its data: it mounts other storage, or its task
 /// starts on another node.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
-    for change in diff.changes().filter(|it| it.object == Object::Service) {
+    // A service that returns to the storage in its lock leaves nothing behind: its callers have been held back.
+    let mut returning = Vec::new();
+    for lock in RestoreLock::all(diff.running, diff.specs) {
+        match returning_service(lock, diff) {
+            Some(spec) => returning.push(&spec.name),
+            None => locked::check(lock, diff, deployment.stack, context),
+        }
+    }
+
+    for change in
+        diff.changes().filter(|it| it.object == Object::Service && !returning.contains(&&it.name))
+    {
         let Some(key) = &change.key else { continue };
         let Some(new) = diff.specs.services.get(key) else { continue };
         let Some(service) = deployment.stack.service(key) else { continue };
@@ -154,25 +166,13 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Returns the data that the last update of each running database has left behind, by its key, if that update is recent
-/// and the deploy keeps the new storage.
-pub fn of_recent_updates(diff: &Diff, stack: &Stack) -> BTreeMap<String, LeftData> {
-    let between = |old: &ServiceSpec, new: &ServiceSpec| {
-        replaced::between(old, new).or_else(|| moved::between(old, new))
-    };
-    let left = diff.specs.services.iter().filter_map(|(key, new)| {
-        let running = diff.running.service(&new.name).filter(|it| it.is_database())?;
-        let recent = before_last_update(running, stack).filter(|(_, age)| *age <= RECENT);
-        // After a rename, the old database runs on, and keeps its callers until the release goes on.
-        let is_called = |old: &&ServiceSpec| {
-            diff.running.services.values().any(|it| lifetime::calls(&it.spec, old))
-        };
-        let renamed = || replaced_service(new, diff).filter(is_called);
-        let previous = recent.map(|(spec, _)| spec).or_else(renamed)?;
-        let data = between(previous, &running.spec)?;
-        between(&running.spec, new).is_none().then(|| (key.clone(), data))
-    });
-    left.collect()
+/// Whether the last update of a `service` is recent, and has left its data behind.
+pub(crate) fn has_just_moved(service: &RunningService, stack: &Stack) -> bool {
+    before_last_update(service, stack).is_some_and(|(previous, age)| {
+        age <= RECENT
+            && (replaced::leaves_data(previous, &service.spec)
+                || moved::leaves_data(previous, &service.spec))
+    })
 }
 
 /// Returns a running service that has one of the local volumes of `new`, preferably its `own` predecessor.

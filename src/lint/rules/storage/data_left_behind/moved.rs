@@ -75,14 +75,14 @@ pub(super) fn by_constraint(
     finding.service = Some(service.name.value.clone());
     finding.note(note);
     finding.help(format!("copy the {kind} to the new node before the deploy"));
-    finding.add_facts(excludes_old_node.then(|| LeftData::on_node(name).into()));
+    finding.add_facts(excludes_old_node.then(|| LeftData::on_node(name, &old.name).into()));
     true
 }
 
-/// Returns the local volume that an update from `old` to `new` has left on another node.
-pub(super) fn between(old: &ServiceSpec, new: &ServiceSpec) -> Option<LeftData> {
-    let volume = local_volumes(old).find(|it| !is_scratch(&it.target))?;
-    excludes_nodes(&constraints(old), &constraints(new)).then(|| LeftData::on_node(&volume.source))
+/// Whether an update from `old` to `new` has left a local volume on another node.
+pub(super) fn leaves_data(old: &ServiceSpec, new: &ServiceSpec) -> bool {
+    local_volumes(old).any(|it| !is_scratch(&it.target))
+        && excludes_nodes(&constraints(old), &constraints(new))
 }
 
 /// Whether no node that meets the constraints `before` can meet those `after`.

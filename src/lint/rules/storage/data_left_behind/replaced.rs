@@ -44,8 +44,9 @@ struct Loss<'a> {
 }
 
 impl Loss<'_> {
-    fn left_data(&self) -> LeftData {
+    fn left_data(&self, owner: &str) -> LeftData {
         LeftData {
+            owner: owner.to_owned(),
             storage: (!self.is_in_task).then(|| self.storage.clone()),
             destination: self
                 .destination
@@ -98,7 +99,7 @@ pub(super) fn check(
         // Going back to earlier storage is no empty start. If the current storage was never used, nothing is lost
         // at all.
         let reverted = running.and_then(|it| reverted_move(it, new, &loss));
-        let left_data = reverted.is_none().then(|| loss.left_data().into());
+        let left_data = loss.left_data(&old.name);
         let (message, help) = match (reverted, &loss.destination) {
             (Some(RevertedMove::NeverUsed), _) => continue,
             (Some(_), Some(destination)) => describe_return(&subject, &loss.storage, destination),
@@ -117,14 +118,13 @@ pub(super) fn check(
             .report(span(loss.after, service), message);
         finding.service = Some(service.name.value.clone());
         finding.help(help);
-        finding.add_facts(left_data);
+        finding.add_facts([left_data.into()]);
     }
 }
 
-/// Returns the data that an update from `old` to `new` has left in other storage.
-pub(super) fn between(old: &ServiceSpec, new: &ServiceSpec) -> Option<LeftData> {
-    let loss = replaced_mounts(old, new).into_iter().next().or_else(|| moved_directory(old, new));
-    Some(loss?.left_data())
+/// Whether an update from `old` to `new` has left data in other storage.
+pub(super) fn leaves_data(old: &ServiceSpec, new: &ServiceSpec) -> bool {
+    !replaced_mounts(old, new).is_empty() || moved_directory(old, new).is_some()
 }
 
 /// Gives the mounts of the `old` spec the sources to which Git has moved all their files, since those lose nothing.
@@ -270,9 +270,11 @@ fn advise_migration(loss: &mut Loss, old: &ServiceSpec, new: &ServiceSpec) {
     let (source, destination) = (backticked_path(&loss.storage), backticked_path(destination));
     loss.reason = format!(", unless you migrate it from {source} to {destination}");
     loss.help = match jump.skipped {
-        Some(step) => {
-            format!("keep {source}, and deploy version {step} first to upgrade the data").into()
-        }
+        Some(step) => format!(
+            "keep {source}, and deploy version {step} first to upgrade the data{}",
+            jump.then_finalize()
+        )
+        .into(),
         None => {
             format!("dump the data before the deploy, then restore it into {destination}").into()
         }

@@ -9,6 +9,7 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::behavior::message_format::backticked;
 use crate::behavior::services::backticked_name;
+use crate::rules::framework::finding::LeftData;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 
 /// Reports a deploy that moves a service with a local volume back to a node on which it ran before, as when a
@@ -50,6 +51,7 @@ pub(super) fn to_earlier_node(
     let finding =
         context.draft().with_acceptance_keys([name(target)]).report(service.name.place, message);
     finding.service = Some(service.name.value.clone());
+    finding.add_facts([LeftData::on_node(&volume.source, &old.name).into()]);
     finding.note(format!("What it has written since it moved stays on {current_node}."));
     finding.help(format!(
         "save what you need from {current_node}, but do not overwrite the volume on {earlier_node}"

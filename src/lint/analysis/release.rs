@@ -1,0 +1,49 @@
+//! Applies what follows for a release from all findings together: its stops, and the offers to release only a part.
+
+use std::sync::Arc;
+
+use swarm_plan_core::plan::diff::Diff;
+use swarm_plan_core::source::Sources;
+
+use crate::analysis::PreparedDeploy;
+use crate::analysis::value_origin::VariableOrigins;
+use crate::deploy_tools::ReleaseMode;
+use crate::rules;
+use crate::rules::framework::change::ChangeFacts;
+use crate::rules::framework::finding::Finding;
+use crate::rules::framework::suppression::Silenced;
+use crate::rules::shared::order::Dependencies;
+use crate::rules::shared::restores::{DatabaseCallers, Restores};
+
+/// Records the restores of a deploy in its `facts`, and adapts the `findings` to them.
+pub(super) fn settle(
+    findings: &mut Vec<Finding>,
+    silenced: &[Silenced],
+    facts: &mut Arc<ChangeFacts>,
+    diff: &Diff,
+    prepared: &PreparedDeploy,
+    sources: &Sources,
+) {
+    let stack = &prepared.stack;
+    let dependencies = || Dependencies::of(stack, prepared.calls(sources).all());
+
+    let all = findings.iter().chain(silenced.iter().map(|it| &it.finding));
+    let restores = Restores::of(all, facts, diff, stack, dependencies);
+    if !restores.pending.is_empty() || !restores.abandoned.is_empty() {
+        Arc::make_mut(facts).restores = restores;
+    }
+    if prepared.context.method.release == ReleaseMode::StepsOfThisRun {
+        rules::excuse_stopped_writers(
+            findings,
+            &DatabaseCallers { diff, facts, dependencies: &dependencies() },
+            stack,
+        );
+    }
+
+    // A partial release is a plain deploy, which would run past the stop.
+    if facts.restores.pending.is_empty() {
+        let label =
+            prepared.context.variable_origins.and_then(VariableOrigins::label_of_environment);
+        rules::offer_partial_releases(findings, stack, label.as_deref());
+    }
+}
