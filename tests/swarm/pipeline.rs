@@ -31,10 +31,14 @@ pub fn publish(swarm: &Swarm, build: &str, tag: &str) -> String {
     Registry::public(swarm).push(&local, &format!("app:{tag}"))
 }
 
-fn workflow_of_the_manual() -> String {
+pub fn workflow_of_the_manual() -> String {
     let manual = read(&root().join("docs/ci.md"));
     let section = manual.split_once("## A deploy job").unwrap().1;
     section.split("```").nth(1).unwrap().trim_start_matches("yaml\n").to_owned()
+}
+
+pub fn commands_of(workflow: &str) -> Vec<String> {
+    workflow.lines().filter_map(|it| it.trim().strip_prefix("- run: ")).map(str::to_owned).collect()
 }
 
 pub struct Pipeline<'a> {
@@ -64,8 +68,7 @@ impl<'a> Pipeline<'a> {
         let workflow = workflow
             .replace("shop", stack)
             .replace("ssh://deploy@manager.example.org", &swarm.host());
-        let steps = workflow.lines().filter_map(|it| it.trim().strip_prefix("- run: "));
-        let steps: Vec<String> = steps.map(str::to_owned).collect();
+        let steps = commands_of(&workflow);
         assert_eq!(steps.len(), 3, "{workflow}");
 
         let mut repository = Repository::with(&[(".github/workflows/deploy.yml", &workflow)]);

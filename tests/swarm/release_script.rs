@@ -4,18 +4,18 @@ use serde_json::Value;
 
 use crate::support::CommandOutput;
 use crate::swarm::docker::{Swarm, list, text};
-use crate::swarm::pipeline::{Pipeline, publish};
+use crate::swarm::pipeline::{Pipeline, commands_of, publish, workflow_of_the_manual};
 use crate::swarm::user::{User, eventually};
 
 /// The rules know an image by its name, and the lab has no database.
-const DATABASES: [&str; 2] = ["postgres:17.2", "postgres:17.3"];
+const DATABASES: [&str; 3] = ["postgres:16.8", "postgres:16.9", "postgres:17.4"];
 
-/// The migration and the API exit unless the database answers, which takes it two seconds.
+/// The migration exits unless the database answers, which takes it two seconds.
 const SHOP: &str = r#"
 x-service: &service
   image: lab/busybox:${TAG:-3}
   init: true
-  environment: {DB_URL: "http://db:5432/bin/true"}
+  environment: {DB_URL: "http://db:5432/bin/true", REGION: "${REGION:-nowhere}"}
 x-deploy: &deploy
   endpoint_mode: dnsrr
   placement: {constraints: [node.hostname == n1]}
@@ -23,12 +23,12 @@ x-deploy: &deploy
   update_config: {failure_action: rollback, monitor: 4s}
 services:
   db:
-    image: postgres:17.2
+    image: postgres:16.8
     init: true
     command: [sh, -c, "sleep 2; exec httpd -f -p 5432 -h /"]
     environment: {POSTGRES_HOST_AUTH_METHOD: trust}
     volumes:
-      - "${DATA:-scratch}:/var/lib/postgresql/data"
+      - data:/var/lib/postgresql/data
     deploy: *deploy
   migrate:
     <<: *service
@@ -38,16 +38,25 @@ services:
       endpoint_mode: dnsrr
       placement: {constraints: [node.hostname == n1]}
       restart_policy: {condition: none}
-  api:
+  api: &writer
     <<: *service
-    command: [sh, -c, 'wget -qO /dev/null "$$DB_URL" && exec sleep 9999']
+    command: [sh, -c, 'until wget -qO /dev/null "$$DB_URL"; do sleep 1; done; exec sleep 9999']
     deploy: *deploy
-volumes: {scratch: {}, data: {}, restored: {}}
+  worker: *writer
+  site:
+    image: lab/busybox:1
+    init: true
+    volumes: [pages:/srv/pages, "logs:/srv/logs"]
+    environment: [ZONE=b, AREA=a]
+    deploy: *deploy
+volumes: {data: {}, pages: {}, logs: {}}
 "#;
 
-const OPTIONS: &str = "--live --images=false --resolve-image never";
+const LOCK: &str = "shop_db.awaits-restore";
 
-/// A user whose `deploy.sh` takes the database's volume from `live.env`, and the tag from its argument.
+const OPTIONS: &str = "--images=false --resolve-image never";
+
+/// A user whose `deploy.sh` loads an ignored `.env`, takes the tag from its argument, and then runs the job of the manual.
 struct Operator(User);
 
 impl Operator {
@@ -56,35 +65,102 @@ impl Operator {
         for image in DATABASES {
             user.swarm.on("n1", &["tag", "lab/busybox:1", image]).unwrap();
         }
-        let deploy = format!("docker stack deploy {deploy_options} -c stack.yml shop");
-        let script = format!("set -a\n. ./live.env\nset +a\nexport TAG=\"$1\"\n{deploy}\n");
-        user.repository.write("deploy.sh", script);
-        user.repository.write("live.env", "DATA=data\n");
+        let job = commands_of(&workflow_of_the_manual());
+        let review = job[1].replace(" -c ", &format!(" {OPTIONS} {deploy_options} -c "));
+        let start = "set -ea\n. ./.env\nset +a\nexport TAG=\"$1\"";
+        user.repository.write("deploy.sh", format!("{start}\n{review}\n{}\n", job[2]));
+        user.repository.write(".env", format!("REGION=north\nDOCKER_HOST={}\n", user.swarm.host()));
+        user.repository.write(".gitignore", ".env\nrelease.sh\n/clones\n");
+        user.shell("git init -q").exits(0);
         Self(user)
     }
 
-    /// Writes the script for a `stack` with this `tag`, and runs it in a shell without that variable or the swarm's address.
-    fn release(&self, stack: &str, tag: u8) -> CommandOutput {
+    fn commit(&self, stack: &str) {
         self.0.repository.write("stack.yml", stack);
-        self.diff(tag, "--script release.sh").exits(0);
-        self.run("")
+        let git = "git -c user.name=t -c user.email=t@example.org";
+        self.0.shell(&format!("git add -A && {git} commit -q --allow-empty -m release")).exits(0);
     }
 
-    fn run(&self, step: &str) -> CommandOutput {
-        self.0
-            .shell(&format!("script=$PWD/release.sh; cd /; timeout 150 sh \"$script\" {step} 2>&1"))
+    /// Commits a `stack`, and deploys it without swarm-plan, as the release with the tag 1.
+    fn start_with(&self, stack: &str) {
+        self.commit(stack);
+        let deploy = "docker stack deploy --detach --resolve-image never -c stack.yml shop";
+        self.0.shell(&format!("set -a; . ./.env; TAG=1 {deploy}")).exits(0);
     }
 
-    fn diff(&self, tag: u8, options: &str) -> CommandOutput {
-        let host = self.0.swarm.host();
-        self.0.shell(&format!(
-            "TAG={tag} DOCKER_HOST={host} swarm-plan diff {OPTIONS} {options} shop"
-        ))
+    /// Starts [`SHOP`], and waits until it runs. Its migration comes too early, so it is repeated.
+    fn start_shop(&self) {
+        self.start_with(SHOP);
+        self.0.sees("shop_db", 1, DATABASES[0]);
+        for service in ["shop_api", "shop_worker", "shop_site"] {
+            self.0.sees(service, 1, "lab/busybox:1");
+        }
+        eventually("the database answers", || {
+            self.in_database("wget -qO /dev/null http://localhost:5432/bin/true").is_ok()
+        });
+        self.0.swarm.docker(&["service", "rm", "shop_migrate"]).unwrap();
+    }
+
+    /// Runs a command in a fresh clone with this `name`, as a job does.
+    fn in_clone(&self, name: &str, command: &str) -> CommandOutput {
+        let clone = format!(
+            "rm -rf clones/{name} && git clone -q . clones/{name} && cp .env clones/{name} && cd clones/{name}"
+        );
+        self.0.shell(&format!("{clone} && {command} 2>&1"))
+    }
+
+    /// Runs the deploy job for a `tag`, expects an exit `code`, and returns its output.
+    #[track_caller]
+    fn job(&self, tag: u8, code: i32) -> String {
+        let done = self.in_clone("job", &format!("timeout 200 sh deploy.sh {tag}"));
+        assert_eq!(done.code, code, "{}", done.out);
+        done.out
+    }
+
+    /// Runs the line of a job's `output` that has these `words`.
+    #[track_caller]
+    fn paste(&self, output: &str, words: &str) {
+        let line = output.lines().find(|it| it.starts_with("  docker") && it.contains(words));
+        self.0.shell(&format!("timeout 120 {}", line.expect(output))).exits(0);
+    }
+
+    fn in_database(&self, script: &str) -> Result<String, String> {
+        let filter = "label=com.docker.swarm.service.name=shop_db";
+        let container = self.0.swarm.on("n1", &["ps", "-q", "-f", filter])?;
+        self.0.swarm.on("n1", &["exec", container.trim(), "sh", "-c", script])
+    }
+
+    /// Commits the upgrade, and runs the job twice. Returns the output of the second run, which has moved the database.
+    fn move_database(&self) -> String {
+        let comment = "# swarm-plan: ignore[data-left-behind: data] Restored from a dump";
+        let moved = SHOP
+            .replace(DATABASES[0], DATABASES[2])
+            .replace("- data:", &format!("{comment}\n      - data-17:"))
+            .replace("{data: {}", "{data-17: {}");
+        self.commit(&moved);
+
+        let first = self.job(2, 3);
+        assert!(first.contains("shop_api=1 shop_worker=1"), "{first}");
+        assert_eq!(self.sent("shop_db", "/Image"), DATABASES[0]);
+        self.paste(&first, "shop_api=0 shop_worker=0");
+        self.0.sees("shop_api", 0, "");
+        self.0.sees("shop_worker", 0, "");
+
+        let second = self.job(2, 3);
+        self.0.sees("shop_db", 1, DATABASES[2]);
+        assert!(
+            self.0.has("/configs", LOCK) && !self.0.has("/services", "shop_migrate"),
+            "{second}"
+        );
+        second
     }
 
     #[track_caller]
     fn has_only_jobs_to_change(&self, tag: u8) {
-        let report: Value = serde_json::from_str(&self.diff(tag, "--format json").out).unwrap();
+        let diff = format!(
+            "set -a; . ./.env; TAG={tag} swarm-plan diff --live {OPTIONS} --format json shop"
+        );
+        let report: Value = serde_json::from_str(&self.0.shell(&diff).out).unwrap();
         let changes = list(&report["steps"]).flat_map(|it| list(&it["changes"]));
         let updates: Vec<_> = changes.filter(|it| it["outcome"] != "none").collect();
         assert!(updates.iter().all(|it| it["name"] == "shop_migrate"), "{updates:#?}");
@@ -98,48 +174,103 @@ impl Operator {
 
     fn leave(self) {
         self.0.swarm.reset();
-        let _ = self.0.swarm.on("n1", &["rmi", DATABASES[0], DATABASES[1]]);
+        let _ = self.0.swarm.on("n1", &[&["rmi"], &DATABASES[..]].concat());
+        let _ = self.0.swarm.on("n1", &["volume", "rm", "shop_data", "shop_data-17"]);
     }
+}
+
+fn steps_in(output: &str) -> Vec<&str> {
+    output.lines().filter_map(|it| it.strip_prefix("Step: ")).collect()
 }
 
 #[test]
 #[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
-fn a_script_migrates_in_order_stops_for_a_restore_and_ends_at_a_failure() {
+fn a_job_finishes_a_release_after_a_failed_migration_and_a_late_script_refuses() {
     let operator = Operator::new("");
     let user = &operator.0;
-    operator.release(SHOP, 1).exits(0);
+    operator.start_shop();
 
     let upgraded = SHOP.replace(DATABASES[0], DATABASES[1]);
-    let done = operator.release(&upgraded, 2);
-    assert!(done.code == 0 && done.out.contains("Step 3 of 3: deploy api"), "{}", done.out);
-    user.sees("shop_db", 1, DATABASES[1]);
+    operator.commit(&upgraded.replace("echo migrated", "echo migrated; exit 7"));
+    let failed = operator.job(2, 1);
+    assert_eq!(steps_in(&failed), ["deploy db", "deploy migrate"], "{failed}");
+    assert_eq!(operator.sent("shop_api", "/Image"), "lab/busybox:1");
+
+    operator.commit(&upgraded);
+    let review_only = "sed /^sh/d deploy.sh > review.sh && sh review.sh";
+    operator.in_clone("late", &format!("{review_only} 3")).exits(0);
+    let done = operator.job(2, 0);
+    let steps = ["deploy migrate", "deploy api, worker", "renew the registry login of site"];
+    assert_eq!(steps_in(&done), steps, "{done}");
     user.sees("shop_api", 1, "lab/busybox:2");
-    assert_eq!(operator.sent("shop_db", "/Mounts/0/Source"), "shop_data");
+    assert_eq!(operator.sent("shop_api", "/Env/1"), "REGION=north");
     operator.has_only_jobs_to_change(2);
 
-    // The next job comes before the restore, and must stop too.
-    user.repository.write("live.env", "DATA=restored\n");
-    for (stop, next) in
-        [("Step 2 of 4: restore", "release.sh 3"), ("Step 1 of 3: restore", "release.sh 2")]
-    {
-        let stopped = operator.release(&upgraded, 1);
-        assert!(stopped.code == 3 && stopped.out.contains(stop), "{}", stopped.out);
-        assert!(
-            stopped.out.contains("shop_restored") && stopped.out.contains(next),
-            "{}",
-            stopped.out
-        );
-        assert_eq!(operator.sent("shop_migrate", "/Image"), "lab/busybox:2");
-    }
-    operator.run("2").exits(0);
-    user.sees("shop_api", 1, "lab/busybox:1");
-    operator.has_only_jobs_to_change(1);
+    let late = user.shell("set -a; . ./.env; sh clones/late/release.sh 2>&1");
+    assert!(late.code == 1 && late.out.contains("has changed in the swarm"), "{}", late.out);
+    assert_eq!(operator.sent("shop_api", "/Image"), "lab/busybox:2");
+    operator.leave();
+}
 
-    let failed = operator.release(&SHOP.replace("echo migrated", "exit 7"), 2);
-    assert!(failed.code == 1 && failed.out.contains("Step 2 has failed"), "{}", failed.out);
-    assert!(failed.out.contains("release.sh 2"), "{}", failed.out);
-    user.sees("shop_db", 1, DATABASES[0]);
-    assert_eq!(operator.sent("shop_api", "/Image"), "lab/busybox:1");
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn a_script_bears_a_forced_restart_and_an_autoscaler() {
+    let operator = Operator::new("");
+    let user = &operator.0;
+    let site = SHOP.split("  db:").next().unwrap().to_owned()
+        + "  site:"
+        + SHOP.split("  site:").nth(1).unwrap();
+    operator.start_with(&site);
+    user.sees("shop_site", 1, "lab/busybox:1");
+
+    operator.commit(&site.replace("busybox:1", "busybox:2"));
+    operator.in_clone("job", "sed /^sh/d deploy.sh > review.sh && sh review.sh 2").exits(0);
+    user.swarm
+        .docker(&["service", "update", "--quiet", "--force", "--replicas", "2", "shop_site"])
+        .unwrap();
+    let done = user.shell("set -a; . ./.env; timeout 200 sh clones/job/release.sh 2>&1");
+    assert_eq!(done.code, 0, "{}", done.out);
+    user.sees("shop_site", 1, "lab/busybox:2");
+    operator.leave();
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn three_jobs_upgrade_a_database_and_its_lock_stops_any_other() {
+    let operator = Operator::new("");
+    let user = &operator.0;
+    operator.start_shop();
+    operator.move_database();
+
+    let locked = operator.job(2, 3);
+    assert!(steps_in(&locked).is_empty() && locked.contains("into shop_data-17"), "{locked}");
+    user.sees("shop_api", 0, "");
+    operator.paste(&locked, LOCK);
+
+    let third = operator.job(2, 0);
+    assert_eq!(steps_in(&third)[..2], ["deploy migrate", "deploy api, worker"], "{third}");
+    user.sees("shop_api", 1, "lab/busybox:2");
+    user.sees("shop_worker", 1, "lab/busybox:2");
+    operator.has_only_jobs_to_change(2);
+    operator.leave();
+}
+
+#[test]
+#[ignore = "needs a real swarm: bash tests/swarm/lab.sh test"]
+fn a_revert_after_the_second_job_gets_the_old_data_back() {
+    const ROWS: &str = "/var/lib/postgresql/data/rows";
+    let operator = Operator::new("");
+    let user = &operator.0;
+    operator.start_shop();
+    operator.in_database(&format!("echo orders > {ROWS}")).unwrap();
+    operator.move_database();
+    operator.in_database(&format!("cat {ROWS}")).unwrap_err();
+
+    operator.commit(SHOP);
+    let reverted = operator.job(1, 0);
+    assert!(!user.has("/configs", LOCK), "{reverted}");
+    user.sees("shop_api", 1, "lab/busybox:1");
+    assert_eq!(operator.in_database(&format!("cat {ROWS}")).unwrap().trim(), "orders");
     operator.leave();
 }
 
@@ -155,13 +286,15 @@ fn a_script_prunes_the_holder_of_a_port_first_and_other_services_last() {
              {search}: {{{service}, labels: {{role: search}}}}\n  reports: {{{service}, hostname: reports}}\n"
         )
     };
-    operator.release(&stack("site", "finder"), 1).exits(0);
+    operator.start_with(&stack("site", "finder"));
+    for service in ["shop_site", "shop_finder", "shop_reports"] {
+        user.sees(service, 1, "lab/busybox:1");
+    }
 
-    let done = operator.release(&stack("front", "search"), 1);
-    let steps: Vec<_> =
-        done.out.lines().filter_map(|it| it.strip_prefix("Step ")?.split(": ").nth(1)).collect();
-    assert_eq!(steps, ["deploy search", "remove shop_site", "deploy front", "remove shop_finder"]);
-    done.exits(0);
+    operator.commit(&stack("front", "search"));
+    let done = operator.job(1, 0);
+    let steps = ["deploy search", "remove shop_site", "deploy front", "remove shop_finder"];
+    assert_eq!(steps_in(&done)[..4], steps, "{done}");
     user.sees("shop_front", 1, "lab/busybox:1");
     assert!(user.has("/services", "shop_reports") && !user.has("/services", "shop_finder"));
     operator.has_only_jobs_to_change(1);

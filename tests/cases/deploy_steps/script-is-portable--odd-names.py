@@ -1,4 +1,4 @@
-"""The script passes ShellCheck, keeps names as text, refuses an unknown step, and reaches the compared swarm from any shell."""
+"""The script passes ShellCheck, keeps names as text, and reaches the compared swarm from any shell."""
 import os
 import shutil
 import subprocess
@@ -28,15 +28,13 @@ put("deploy.sh", """
 put("stack.yml", STACK.split("  old:")[0])
 commit()
 engine = running(STACK.replace("1.4", "1.3"))
-run(f"{LIVE} --script release.sh shop").exits(0).says("run `sh release.sh`")
+SHELL = {"REGION": "north", "LEVEL": "info", "MOTTO": "a $b; c", "STAGE": "two"}
+run(f"{LIVE} --script release.sh shop", **SHELL).exits(0).says("run `sh release.sh`")
 if shutil.which("shellcheck"):
     checked = subprocess.run(["shellcheck", "release.sh"], capture_output=True, check=False, text=True)
     expect(checked.returncode == 0, checked.stdout)
 
-done = release(STAGE="two", DOCKER_HOST="unix:///elsewhere.sock", start=Path.home(), script=str(Path("release.sh").absolute()))
+done = release(DOCKER_HOST=f"unix://{Path.home()}/none.sock", start=Path.home(), script=str(Path("release.sh").absolute()), **SHELL)
 done.exits(0).says("service rm shop_old").expect("a $$b; c" in done.sent and "STAGE: two" in done.sent, f"sends {done.sent}")
 done.expect(all(engine.host in it.words for it in done.calls), "does not name the compared swarm")
 expect(not list(Path.home().rglob("here")), "a name was run as a command")
-for step in ("0", "2", "next"):
-    done = release(step, STAGE="two")
-    done.exits(2).expect(not done.calls, f"deploys from step {step}")

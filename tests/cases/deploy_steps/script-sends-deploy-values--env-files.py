@@ -1,5 +1,5 @@
-"""A step sends what deploy.sh would send: the values of a committed and of an ignored env file, and of an assignment. The
-password is not in the script, and is not printed."""
+"""In the shell of deploy.sh, a step sends what that would send: the values of a committed and of an ignored env file, and of
+an assignment. The password is not in the script, and is not printed."""
 from pathlib import Path
 
 from mocks import commit, expect, put, run
@@ -40,9 +40,10 @@ put("stack.yml", STACK)
 commit()
 running(STACK.replace("${DATA:-data}", "/mnt/disk/pg").replace("${REGION:-nowhere}", "north").replace("${MAIL_PASSWORD}", PASSWORD))
 put("stack.yml", STACK.replace("16.8", "16.9").replace("app:1.4", "app:1.5"))
-run(f"{LIVE} --script release.sh shop").exits(0).hides(PASSWORD)
+SHELL = {"DATA": "/mnt/disk/pg", "REGION": "north", "MAIL_PASSWORD": PASSWORD}
+run(f"{LIVE} --script release.sh shop", **SHELL).exits(0).hides(PASSWORD)
 expect(PASSWORD not in Path("release.sh").read_text(), "the script has the password")
-for done in (release(), release(script=str(Path.cwd() / "release.sh"), start=Path.home())):
+for done in (release(**SHELL), release(script=str(Path.cwd() / "release.sh"), start=Path.home(), **SHELL)):
     done.exits(0).hides(PASSWORD)
     for value in ("/mnt/disk/pg", "north", PASSWORD):
         done.expect(value in done.sent, f"does not send {value}")

@@ -2,7 +2,7 @@
 from pathlib import Path
 
 from mocks import commit, put, run
-from release_script import LIVE, release, running
+from release_script import refuses, running
 
 STACK = """
 services:
@@ -18,11 +18,8 @@ for loader in ("set -a; . ./private.env", "export $(xargs < private.env)"):
     put("deploy.sh", f"{loader}\ndocker stack deploy -c stack.yml shop\n")
     put("private.env", "REGION=east\n")
     commit()
-    run(f"{LIVE} --script release.sh shop").exits(0)
-    done = release()
-    done.exits(0).expect("LEVEL: notice" in done.sent and "REGION: east" in done.sent, f"sends {done.sent}")
+    run("config --only api shop").exits(0).says("LEVEL: notice").says("REGION: east")
 
     Path("private.env").unlink()
-    done = release()
-    done.says(r"private\.env").expect(done.code not in (0, 3) and not done.calls, "deploys without the file")
+    refuses("private.env")
     run("config --only api shop").exits(1).says(r"deploy\.sh loads private\.env").lacks("example/api")

@@ -1,6 +1,6 @@
-"""deploy.sh takes `TAG` from its argument. If `diff` does not have it, the script requires that variable, and never sends
-the default `latest`."""
-from mocks import commit, put, run
+"""deploy.sh takes `TAG` from its argument. If the shell does not have it, `diff --script` or its script asks for that variable.
+The default `latest` is never sent."""
+from mocks import attempt, commit, put, run
 from release_script import LIVE, release, running
 
 STACK = """
@@ -27,8 +27,9 @@ put("stack.yml", STACK)
 commit()
 running(STACK.replace("${TAG:-latest}", "1.4.0"))
 put("stack.yml", STACK.replace("16.8", "16.9").replace("{DB_HOST: db}", "{DB_HOST: db, POOL: large}"))
-run(f"{LIVE} --script release.sh shop").exits(0)
-done = release()
-done.expect(done.code != 0 and "app:latest" not in done.sent, "deploys without TAG").says("TAG")
+if attempt(f"{LIVE} --script release.sh shop").exits(0, 2).says("TAG").code == 0:
+    done = release()
+    done.expect(done.code != 0 and "app:latest" not in done.sent, "deploys without TAG").says("TAG")
+run(f"{LIVE} --script release.sh shop", TAG="1.5.0").exits(0)
 done = release(TAG="1.5.0")
 done.exits(0).expect("app:1.5.0" in done.sent and "app:latest" not in done.sent, "does not send TAG")

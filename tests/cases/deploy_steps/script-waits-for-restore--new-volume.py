@@ -1,9 +1,9 @@
-"""The database moves to an empty volume, and a comment accepts that. The script deploys it, says what to restore where, and
-ends with 3 before the migration. The verdict mentions the stop, and the suggested command does the rest."""
+"""The database moves to an empty volume, a comment accepts that, and its writer has stopped. The script deploys it, says what
+to restore where, and ends with 3 before the migration. The verdict mentions the stop."""
 import re
 
 from mocks import commit, put, run
-from release_script import LIVE, release, running
+from release_script import LIVE, release, running, scale
 
 STACK = """
 services:
@@ -27,7 +27,7 @@ secrets: {db: {external: true}}
 put("deploy.sh", "docker stack deploy -c stack.yml shop\n")
 put("stack.yml", STACK)
 commit()
-running(STACK)
+scale(running(STACK), "shop_api", 0)
 COMMENT = "    # swarm-plan: ignore[data-left-behind: data] Moved by hand\n"
 new = STACK.replace("16.8", "17.4").replace("app:1.4", "app:1.5").replace("{data: {}}", "{data-17: {}}")
 put("stack.yml", new.replace('    volumes: ["data:', COMMENT + '    volumes: ["data-17:'))
@@ -37,4 +37,3 @@ answer.expect(re.search(r"stop|paus|wait|restor|hand|manual", verdict, re.IGNORE
 
 stopped = release()
 stopped.deploys_in_order("db").leaves_out("migrate", "api").exits(3).says(r"restor|dump|copy|import|load").says("data-17")
-release(stopped.next_step).deploys_in_order("migrate", "api").exits(0)

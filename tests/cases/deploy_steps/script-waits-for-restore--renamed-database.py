@@ -1,6 +1,6 @@
 """The database gets a new name and a new volume. A job that runs again before the restore stops too, and keeps the old one."""
 from mocks import commit, put, run
-from release_script import LIVE, release, running
+from release_script import LIVE, has_config, release, remove_config, running, scale
 
 DATABASE = """
   db:
@@ -20,11 +20,22 @@ def stack(databases: str, host: str) -> str:
 put("deploy.sh", "docker stack deploy --prune -c stack.yml shop\n")
 put("stack.yml", stack(RENAMED, "ledger"))
 commit()
-for databases in (DATABASE, DATABASE + RENAMED):
-    running(stack(databases, "db"))
-    run(f"{LIVE} --script release.sh shop").exits(0).says("stop for the restore of shop_ledger")
-    stopped = release()
+REVIEW = f"{LIVE} --resolve-image changed --script release.sh shop"
+LOCK = "shop_ledger.awaits-restore"
+engine = running(stack(DATABASE, "db"))
+run(REVIEW).exits(0).says("stop for the restore of shop_ledger")
+release(swarm=engine).changes_nothing().exits(3).says("shop_api=0")
+scale(engine, "shop_api", 0)
+for _ in range(2):
+    run(REVIEW).exits(0).says("stop for the restore of shop_ledger")
+    stopped = release(swarm=engine)
     stopped.leaves_out("api").exits(3).says("into shop_books").expect(not stopped.removals("shop"), "removes the old data's server")
 
-running(stack(DATABASE + RENAMED, "ledger"))
-run(f"{LIVE} --script release.sh shop").exits(0).lacks("restore")
+lock = [it for it in engine.configs if it["Spec"]["Name"] == LOCK]
+remove_config(engine, LOCK)
+run(REVIEW).exits(0).lacks("restore")
+
+engine.configs += lock
+put("stack.yml", stack(DATABASE, "db"))
+run(REVIEW).exits(0)
+release(swarm=engine).deploys_in_order("api").exits(0).expect(not has_config(engine, LOCK), "keeps the lock after a revert")
