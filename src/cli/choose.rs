@@ -159,13 +159,66 @@ pub(super) fn is_file(word: &Path) -> bool {
     deploy::is_stdin(word) || (!word.is_dir() && (disk::is_yaml(word) || word.exists()))
 }
 
+/// What an argument that is no stack file stands for.
+pub(super) enum WordMeaning {
+    /// The stacks with this name or label. It is empty if the argument names nothing.
+    Stacks(Vec<StackDeploy>),
+    /// The stacks below this absolute directory, which may have none.
+    Directory(PathBuf),
+}
+
+/// Decides, for all commands, whether an argument names stacks or a directory.
+///
+/// A stack often keeps its configs in a directory of the same name, so `proxy` means the stack `proxy` if there is one,
+/// and `proxy/` always means the directory. A mere word of a label, such as `prod`, yields to a directory with stacks.
+pub(super) fn meaning_of(word: &Path, projects: &mut OpenProjects) -> Result<WordMeaning, Error> {
+    if !projects.texts.is_folder(word) {
+        return named(word, projects).map(WordMeaning::Stacks);
+    }
+
+    let directory = disk::normalize_path(&disk::absolute(word)?);
+    // `check shop` in a home directory means that clone, and must not search all of its neighbors for a name.
+    let leads_into_repository = projects.is_in_repository(&directory.join("-"))
+        && !projects.is_in_repository(Path::new("-"));
+    if leads_into_repository {
+        return Ok(WordMeaning::Directory(directory));
+    }
+
+    let project = projects.project_containing(&directory, SearchDepth::Whole)?;
+    let has_stacks = !indexes_below(project, &directory).is_empty();
+    let precision = if has_stacks { NameMatch::Exact } else { NameMatch::Loose };
+    let stacks = matching(word, precision, projects)?;
+    Ok(if stacks.is_empty() {
+        WordMeaning::Directory(directory)
+    } else {
+        WordMeaning::Stacks(stacks)
+    })
+}
+
+/// How much of a stack's name or label an argument must have.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum NameMatch {
+    Exact,
+    /// Some words of the label are enough.
+    Loose,
+}
+
 /// Returns the stacks below the current directory that the argument `name` selects, which may be none.
+pub(super) fn named(name: &Path, projects: &mut OpenProjects) -> Result<Vec<StackDeploy>, Error> {
+    matching(name, if name.exists() { NameMatch::Exact } else { NameMatch::Loose }, projects)
+}
+
+/// Like [`named`], with a given `precision`.
 ///
 /// A stack has a name, such as `shop`, and a label that reports show, such as `shop (prod)`. Its keywords tell it from
 /// other stacks of that name, and are written like a label, as in `shop (prod, scripts)`. Four tests go from exact to
 /// loose, and the first that matches any stack decides: the name, the whole label or keyword form, some words of the
 /// keyword form, and some words of the label. So `prod` selects `shop (prod)` only if no stack is called `prod`.
-pub(super) fn named(name: &Path, projects: &mut OpenProjects) -> Result<Vec<StackDeploy>, Error> {
+fn matching(
+    name: &Path,
+    precision: NameMatch,
+    projects: &mut OpenProjects,
+) -> Result<Vec<StackDeploy>, Error> {
     // An argument with a slash is a path, unless it ends with a parenthesis, as a label such as `shop (eu/prod)` does.
     let Some(word) = name.to_str().filter(|it| !it.contains(['/', '\\']) || it.ends_with(')'))
     else {
@@ -188,12 +241,11 @@ pub(super) fn named(name: &Path, projects: &mut OpenProjects) -> Result<Vec<Stac
             project.label(index) == word || project.name_with_keywords(index) == word
         });
     }
-    if found.is_empty() && !name.exists() {
-        // Both loose tests are skipped if `name` exists on disk, so that `check prod` then means the directory `prod`.
+    if found.is_empty() && precision == NameMatch::Loose {
         // The keywords come before the label, because scripts select stacks by them.
         found = stacks_where(&|index| is_in_label(word, &project.name_with_keywords(index)));
     }
-    if found.is_empty() && !name.exists() {
+    if found.is_empty() && precision == NameMatch::Loose {
         found = stacks_where(&|index| is_in_label(word, &project.label(index)));
     }
 
@@ -205,11 +257,10 @@ fn of_name_or_directory(
     args: &StackArgs,
     projects: &mut OpenProjects,
 ) -> Result<Vec<StackDeploy>, Error> {
-    let mut found = named(word, projects)?;
-    if found.is_empty() && word.is_dir() {
-        let directory = disk::normalize_path(&disk::absolute(word)?);
-        found = below_directory(&directory, args.name.as_deref(), projects)?;
-    }
+    let found = match meaning_of(word, projects)? {
+        WordMeaning::Stacks(stacks) => stacks,
+        WordMeaning::Directory(it) => below_directory(&it, args.name.as_deref(), projects)?,
+    };
     if found.is_empty() {
         return Err(unknown(&word.to_string_lossy(), projects));
     }

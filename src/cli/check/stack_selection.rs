@@ -22,7 +22,7 @@ use swarm_plan_project::repository::phase::Phase;
 use crate::cli::args::{GlobalArgs, StackArgs};
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::{ineffective_overrides, left_out, new_findings};
-use crate::cli::choose;
+use crate::cli::choose::{self, WordMeaning};
 use crate::cli::error::Error;
 use crate::cli::error::path_for_display;
 use crate::cli::project::{OpenProjects, SearchDepth};
@@ -359,10 +359,7 @@ impl StackSelection {
         self.deploys.reserve(paths.len());
         self.added.reserve(paths.len());
         for path in paths {
-            if projects.texts.is_folder(path) {
-                let directory = deploy::directory_of(Some(&path.join("-")))?;
-                self.add_directory(&directory, name, projects)?;
-            } else if !self.add_named(path, projects)? {
+            if !self.add_name_or_directory(path, name, projects)? {
                 self.add_file(path, reach, projects)?;
             }
         }
@@ -377,33 +374,52 @@ impl StackSelection {
         projects: &mut OpenProjects,
     ) -> Result<(), Error> {
         choose::below_directory(folder, name, projects)?.into_iter().for_each(|it| self.push(it));
+        self.add_skipped(folder, projects)
+    }
+
+    /// Adds the files and the scripts under a directory that the search did not follow.
+    fn add_skipped(&mut self, folder: &Path, projects: &mut OpenProjects) -> Result<(), Error> {
         self.left_out.extend(projects.left_out(folder)?);
         self.given_up.extend(&projects.given_up(folder)?);
         Ok(())
     }
 
-    /// Adds the stacks named `word`. Returns `false` if it is the path of a file, and fails if it is neither.
-    fn add_named(&mut self, word: &Path, projects: &mut OpenProjects) -> Result<bool, Error> {
-        // A word with an extension is a path, except for the label of a stack, such as `shop (stack.eu.yml)`.
-        let is_label = word.to_string_lossy().ends_with(')');
-        if (word.extension().is_some() && !is_label) || choose::is_file(word) {
+    /// Adds the stacks that `word` names or contains. Returns `false` if it is the path of a file, and fails if it is
+    /// none of these. `name` is the value of `-s`.
+    fn add_name_or_directory(
+        &mut self,
+        word: &Path,
+        name: Option<&str>,
+        projects: &mut OpenProjects,
+    ) -> Result<bool, Error> {
+        let is_folder = projects.texts.is_folder(word);
+        if !is_folder && choose::is_file(word) {
             return Ok(false);
         }
 
-        let named = choose::named(word, projects)?;
-        if !named.is_empty() {
-            self.deploys.extend(named);
-            return Ok(true);
+        match choose::meaning_of(word, projects)? {
+            WordMeaning::Directory(directory) => self.add_directory(&directory, name, projects)?,
+            WordMeaning::Stacks(stacks) if stacks.is_empty() => {
+                // The tree that is checked, such as Git's index, can have a file that the disk lacks.
+                let may_be_path = word.components().count() > 1
+                    || word.extension().is_some()
+                    || word.is_symlink()
+                    || projects.texts.read(word).is_ok();
+                return if may_be_path {
+                    Ok(false)
+                } else {
+                    Err(choose::unknown(&word.to_string_lossy(), projects))
+                };
+            }
+            WordMeaning::Stacks(stacks) => {
+                stacks.into_iter().for_each(|it| self.push(it));
+                // A skipped file in `shop/` may well be a part of the stack `shop`.
+                if is_folder {
+                    self.add_skipped(&deploy::full_path(word), projects)?;
+                }
+            }
         }
-
-        // The tree that is checked, such as Git's index, can have a file that the disk lacks.
-        let may_be_path =
-            word.components().count() > 1 || word.is_symlink() || projects.texts.read(word).is_ok();
-        if may_be_path {
-            Ok(false)
-        } else {
-            Err(choose::unknown(&word.to_string_lossy(), projects))
-        }
+        Ok(true)
     }
 
     /// Adds the stacks that use the file. If there are none, adds the file as a stack of its own.
