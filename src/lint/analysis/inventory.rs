@@ -18,7 +18,7 @@ use crate::rules;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, InventoryNote, Stated};
 use crate::rules::framework::invisible::InvisibleCharacter;
-use crate::rules::framework::rule::RuleTag;
+use crate::rules::framework::rule::{Rule, RuleTag};
 
 /// Where the nodes of a deploy come from.
 #[derive(Clone, Copy, Debug)]
@@ -151,12 +151,23 @@ pub(super) fn name_file<'a>(
     }
 
     let swarm = context.swarm.map_or(SwarmSelection::DEFAULT, |it| it);
+    let services = context.request.cluster.and_then(|it| it.services.as_ref());
+    let lists_services = services.is_some_and(|it| !it.is_empty());
     for finding in findings {
         let here = std::env::current_dir().unwrap_or_default();
         let file = path.strip_prefix(here).unwrap_or(path).display().to_string();
         let command = SuggestedCommand::update_inventory(swarm, &file);
-        let names_missing_item = rules::id::MISSING_EXTERNAL_OBJECTS.contains(&finding.rule)
-            || rules::definition(finding.rule).has(RuleTag::NamesMissingItem);
-        finding.set_inventory_note(Some(InventoryNote::new(file, command, names_missing_item)));
+        let rule = rules::definition(finding.rule);
+        let is_shown_by_default = rules::id::MISSING_EXTERNAL_OBJECTS.contains(&finding.rule)
+            || rule.has(RuleTag::NamesInventoryItem)
+            || (lists_services && competes_with_services(rule));
+        finding.set_inventory_note(Some(InventoryNote::new(file, command, is_shown_by_default)));
     }
+}
+
+/// Whether a rule is about something that running services hold, such as ports, memory or addresses. `docker service rm` frees
+/// that in the swarm, but not in the inventory.
+fn competes_with_services(rule: &Rule) -> bool {
+    rule.depends_on_capacity()
+        || [rules::id::PORT_HELD_BY_ANOTHER_SERVICE, rules::id::SUBNET_TOO_SMALL].contains(&rule.id)
 }

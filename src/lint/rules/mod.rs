@@ -185,6 +185,7 @@ pub mod id {
         placement::max_replicas_start_first::RULE.id,
         placement::update_start_first_blocked::RULE.id,
     ];
+    pub(crate) const SUBNET_TOO_SMALL: &str = placement::subnet_too_small::RULE.id;
     pub const UNPLACEABLE_TASK: &str = placement::unplaceable_task::RULE.id;
     pub const UNSET_VARIABLE: &str = variables::unset_variable::RULE.id;
     pub const MISSING_EXTERNAL_SECRET: &str = refusals::MISSING_EXTERNAL_SECRET.id;

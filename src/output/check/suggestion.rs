@@ -31,7 +31,7 @@ pub(super) fn most_useful(report: &CheckReport) -> Option<FindingBlock> {
     block.help = vec![best.masked().typed_help().clone().into_first_option()];
     block.rule = None;
     block.notes.clear();
-    block.inventory.take_if(|it| !it.names_missing_item);
+    block.inventory.take_if(|it| !it.is_shown_by_default);
     Some(block)
 }
 

@@ -137,7 +137,8 @@ pub(in crate::output) fn name_inventories_once<'a>(
     let mut first = None;
     let mut notes = Vec::new();
     for block in blocks {
-        if let Some(note) = block.inventory.take().filter(|it| shows_all || it.names_missing_item) {
+        if let Some(note) = block.inventory.take().filter(|it| shows_all || it.is_shown_by_default)
+        {
             notes.push(note);
             first.get_or_insert(block);
         }

@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(check), Check::Placement(check_removed)]),
-    tags: &[RuleTag::SuggestsSpelling, RuleTag::NamesMissingItem],
+    tags: &[RuleTag::SuggestsSpelling, RuleTag::NamesInventoryItem],
     ..Rule::DEFAULT
 };
 

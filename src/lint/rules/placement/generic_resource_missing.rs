@@ -63,7 +63,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Placement(check),
-    tags: &[RuleTag::SuggestsSpelling, RuleTag::NamesMissingItem],
+    tags: &[RuleTag::SuggestsSpelling, RuleTag::NamesInventoryItem],
     ..Rule::DEFAULT
 };
 

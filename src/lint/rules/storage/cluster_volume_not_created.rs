@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
     check: Check::Several(&[Check::Service(own), Check::Placement(external)]),
-    tags: &[RuleTag::NamesMissingItem],
+    tags: &[RuleTag::NamesInventoryItem],
     ..Rule::DEFAULT
 };
 

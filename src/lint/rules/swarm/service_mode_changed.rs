@@ -59,7 +59,7 @@ pub(crate) const RULE: Rule = Rule {
     severity: Severity::of(Cause::Refused),
     impact: RuleImpact::StopsDeploy,
     check: Check::Several(&[Check::Cluster(listed), Check::Change(check)]),
-    tags: &[RuleTag::InPlan],
+    tags: &[RuleTag::InPlan, RuleTag::NamesInventoryItem],
     ..Rule::DEFAULT
 };
 

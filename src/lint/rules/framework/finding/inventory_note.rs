@@ -14,9 +14,9 @@ use crate::deploy_tools::command::SuggestedCommand;
 #[derive(Clone, Debug)]
 pub struct InventoryNote {
     files: Vec<InventoryFile>,
-    /// Whether the finding names a node, a label or an object that the swarm might have gained since. Otherwise, a report
-    /// for people has the note only with `-v`.
-    pub names_missing_item: bool,
+    /// Whether the finding rests on something that comes and goes, such as a label, a secret or a service. Otherwise, a
+    /// report for people has the note only with `-v`.
+    pub is_shown_by_default: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -31,22 +31,22 @@ impl InventoryNote {
     pub(crate) fn new(
         path: String,
         command: Option<SuggestedCommand>,
-        names_missing_item: bool,
+        is_shown_by_default: bool,
     ) -> Self {
         let file = InventoryFile { path, command: command.map(|it| format!("`{it}`")) };
-        Self { files: vec![file], names_missing_item }
+        Self { files: vec![file], is_shown_by_default }
     }
 
     /// Returns one note for the inventories of all `notes`, as when each environment has its own.
     pub fn joined<'a>(notes: impl IntoIterator<Item = &'a Self>) -> Option<Self> {
         let mut files = IndexSet::new();
-        let mut names_missing_item = false;
+        let mut is_shown_by_default = false;
         for note in notes {
             files.extend(&note.files);
-            names_missing_item |= note.names_missing_item;
+            is_shown_by_default |= note.is_shown_by_default;
         }
         let files: Vec<_> = files.into_iter().cloned().collect();
-        (!files.is_empty()).then_some(Self { files, names_missing_item })
+        (!files.is_empty()).then_some(Self { files, is_shown_by_default })
     }
 
     /// Returns the commands and paths in the note, so that the caller can mask secrets in them.

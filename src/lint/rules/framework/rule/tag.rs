@@ -23,8 +23,9 @@ pub enum RuleTag {
     AlwaysShown,
     /// Some findings have `FindingFact::LeavesNoNode`, so the hook compares them with the tasks of the old version.
     CanStopGlobalService,
-    /// Some findings have `FindingFact::TasksWillNotStart`, so `plan` runs the rule.
+    /// Some findings have `FindingFact::TasksMightNotStart`, so `plan` runs the rule.
     CanKeepTasksFromStarting,
-    /// The findings name a node, a label or an object that the inventory lacks, so a report says how to update that file.
-    NamesMissingItem,
+    /// The findings name something that the inventory lacks, such as a label, or a service that it lists. A change of
+    /// the swarm does not clear them, so a report says how to update that file.
+    NamesInventoryItem,
 }

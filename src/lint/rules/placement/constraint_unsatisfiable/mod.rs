@@ -147,7 +147,7 @@ pub(crate) const RULE: Rule = Rule {
         "constraint-unknown-key",
     ],
     in_change: ChangeRole::Repository,
-    tags: &[RuleTag::SuggestsSpelling, RuleTag::CanStopGlobalService, RuleTag::NamesMissingItem],
+    tags: &[RuleTag::SuggestsSpelling, RuleTag::CanStopGlobalService, RuleTag::NamesInventoryItem],
     in_table: Some("no node matches"),
     ..Rule::DEFAULT
 };
