@@ -125,7 +125,7 @@ impl<'a> DiffReview<'a> {
         let stopping = self.status_findings.iter().filter(|it| {
             it.fails_deploy && it.stage.stops == FailureScope::Tasks && !it.is_of_placement()
         });
-        stopping.filter_map(|it| it.service.as_deref())
+        stopping.filter(|it| !it.only_damages_data()).filter_map(|it| it.service.as_deref())
     }
 
     /// Whether a finding says for certain that the service with this `key` gets no node, even if a comment accepts it.

@@ -84,6 +84,9 @@ pub struct Program {
     /// Whether a second process on the same data corrupts it or fails to start.
     #[serde(default)]
     pub one_writer: bool,
+    /// Whether such a second process starts all the same, because the first does not lock the data.
+    #[serde(default)]
+    pub takes_no_lock: bool,
     /// The variables that it reads only while it has no data. Each stands for its `_FILE` form too.
     #[serde(default)]
     pub first_start: Vec<String>,

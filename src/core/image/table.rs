@@ -14,8 +14,17 @@ use crate::image::program::{Program, Protocol, is_before};
 const OF_NAMES: [&str; 5] = ["last-release", "moved", "newest", "variant", "without-latest"];
 
 /// The fields that `runs` takes.
-const OF_PROGRAM: [&str; 8] =
-    ["kind", "last-read", "one-writer", "port-option", "ports", "speaks", "title", "upgrade"];
+const OF_PROGRAM: [&str; 9] = [
+    "kind",
+    "last-read",
+    "one-writer",
+    "port-option",
+    "ports",
+    "speaks",
+    "takes-no-lock",
+    "title",
+    "upgrade",
+];
 
 /// A row of the table, in its two forms.
 #[derive(Clone, Copy, Debug)]

@@ -121,6 +121,12 @@ pub(crate) fn has_one_writer(service: &Service, known: &RecognizedImage) -> bool
     known.product.single_writer && (known.program().sqlite.is_none() || !may_have_server)
 }
 
+/// Whether a second copy of a program starts on data that is in use. Redis takes no lock, and SQLite locks only for
+/// one transaction at a time.
+pub(crate) fn starts_on_used_data(known: &RecognizedImage) -> bool {
+    known.program().takes_no_lock || known.program().sqlite.is_some()
+}
+
 /// Returns the path at which a well-known image keeps its SQLite database, unless a variable selects another database.
 pub(crate) fn builtin_sqlite_path(service: &Service) -> Option<&str> {
     let variables =

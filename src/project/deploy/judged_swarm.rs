@@ -302,7 +302,7 @@ fn status_findings<'a>(judgment: &'a DeployAnalysis) -> Vec<StatusFinding<'a>> {
     };
     for finding in &judgment.report.findings {
         let is_of_plan = rules::definition(finding.rule).concerns_plan()
-            || (finding.says_tasks_will_not_start() && !keeps_tasks(finding));
+            || (finding.says_tasks_might_not_start() && !keeps_tasks(finding));
         let is_relevant = is_of_plan && finding.severity >= Severity::Warning;
         if is_relevant && !status_findings.iter().any(|it| std::ptr::eq(it.finding, finding)) {
             status_findings.push(StatusFinding::of_risk(finding));

@@ -65,6 +65,7 @@ use crate::behavior::constraints::parsed_constraints;
 use crate::behavior::message_format::backticked;
 use crate::behavior::mounts::{
     builtin_sqlite_path, data_mount, has_one_writer, innermost_mount, is_writable,
+    starts_on_used_data,
 };
 use crate::behavior::services::{
     self, has_unknown_variable, known_replica_count, start_first_setting, unconfirmed_stack_name,
@@ -73,6 +74,7 @@ use crate::rules::advice::{SuggestedAction, remove_service};
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::Patch;
+use crate::rules::framework::finding::FindingFact;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
 use crate::rules::placement::placing::nodes_matching_constraints;
 use crate::rules::shared::built::known_or_base;
@@ -111,10 +113,13 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         "an update will run 2 copies of {} on the same data",
         backticked(&service.name.value)
     );
-    context
+    let finding = context
         .draft()
         .assuming_if(database.is_none() || is_built(service, stack), Assumption::Likely)
-        .report(order, message)
+        .report(order, message);
+    let starts = database.as_ref().is_none_or(starts_on_used_data);
+    finding.add_facts(starts.then_some(FindingFact::OnlyDamagesData));
+    finding
         .note(
             "`start-first` starts the new task before the old one stops. This might damage the \
              data.",
@@ -196,6 +201,8 @@ struct SharedData<'a> {
     new: &'a ServiceSpec,
     source: &'a str,
     place: ValueLocation,
+    /// Whether the new service starts although the old one uses the data.
+    starts: bool,
 }
 
 fn shared_data<'a>(
@@ -213,7 +220,13 @@ fn shared_data<'a>(
         .find(|it| it.target == text(mount.target.as_ref()) && !it.source.contains(['{', '$']))?;
 
     let old = left.iter().copied().find(|old| writes_to(old, data))?;
-    Some(SharedData { old, new, source: &data.source, place: mount.place })
+    Some(SharedData {
+        old,
+        new,
+        source: &data.source,
+        place: mount.place,
+        starts: starts_on_used_data(&known),
+    })
 }
 
 /// Whether a running service can write to the mount `data`, and may be a database.
@@ -234,7 +247,7 @@ fn report_shared(
     deployment: &StackOnCluster,
     context: &mut RuleContext,
 ) {
-    let SharedData { old, new, source, place } = *shared;
+    let SharedData { old, new, source, place, starts } = *shared;
     let name = backticked(&service.name.value);
     let volume = backticked(source);
 
@@ -263,9 +276,9 @@ fn report_shared(
     let finding =
         context.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
     finding.service = Some(service.name.value.clone());
-    finding
-        .note("On the same node, the new service will fail to start or will damage the data.")
-        .help(help);
+    finding.add_facts(starts.then_some(FindingFact::OnlyDamagesData));
+    let harm = if starts { "might damage" } else { "will fail to start or will damage" };
+    finding.note(format!("On the same node, the new service {harm} the data.")).help(help);
 }
 
 /// Whether the image is only built on a database, so that it can be a tool that just reads the files.

@@ -127,7 +127,7 @@ fn check_file_variables(service: &Named<Service>, stack: &Stack, context: &mut R
         context
             .report(file.place, message)
             .help(format!("give the secret {keys} in the service's `secrets`"))
-            .add_facts([FindingFact::TasksWillNotStart]);
+            .add_facts([FindingFact::TasksMightNotStart]);
     }
 }
 

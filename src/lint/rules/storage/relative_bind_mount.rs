@@ -131,7 +131,7 @@ fn report_in_descriptors(source: &Text, written: &str, context: &mut RuleContext
         resolved: source.value.clone(),
         is_off_nodes: true,
     });
-    finding.add_facts([FindingFact::TasksWillNotStart]);
+    finding.add_facts([FindingFact::TasksMightNotStart]);
     finding
         .note("Relative paths start in the directory of the first stack file, which the deploy passes as `<(…)`.")
         .help(
@@ -188,7 +188,7 @@ fn report(
         resolved: source.value.clone(),
         is_off_nodes: is_remote,
     });
-    finding.add_facts(is_remote.then_some(FindingFact::TasksWillNotStart));
+    finding.add_facts([FindingFact::TasksMightNotStart]);
     finding.note(if tool.is_some() {
         "The tool resolves the path in its own copy of the files, and Docker does not copy them to the node."
     } else if is_remote {

@@ -47,7 +47,8 @@ use swarm_plan_core::stack::model::Mount;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::behavior::mounts::{
-    data_mount, find_volume_declaration, has_one_writer, is_writable, local_volume, may_be_per_task,
+    data_mount, find_volume_declaration, has_one_writer, is_writable, local_volume,
+    may_be_per_task, starts_on_used_data,
 };
 use crate::behavior::services::{
     backticked_name, known_replica_count, may_have_one_per_node, recognized_image,
@@ -56,6 +57,7 @@ use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::edit::{Patch, YamlFragment};
+use crate::rules::framework::finding::FindingFact;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 use crate::rules::shared::fixes::raise_version_hint;
 use crate::rules::storage::replicas_unconnected::has_links;
@@ -129,9 +131,12 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         .draft()
         .assuming_if(!is_known_image, Assumption::Likely)
         .report(written_count.map_or(mount.place, |it| it.place), message);
+    let starts = recognized_image(service).is_some_and(|it| starts_on_used_data(&it));
+    finding.add_facts(starts.then_some(FindingFact::OnlyDamagesData));
+    let harm = if starts { "might damage" } else { "will fail to start or will damage" };
     finding
         .related(mount.place.span, "the data directory")
-        .note("The second replica will fail to start or will damage the data.")
+        .note(format!("The second replica {harm} the data."))
         .help(help)
         .fix(fix);
 }

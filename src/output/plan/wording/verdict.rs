@@ -253,7 +253,7 @@ fn deploy_stops(planned: &SwarmPlan) -> String {
 /// Whether tasks might not run although the simulation has placed them, as with the mount `d:/d`.
 pub(in crate::output::plan) fn might_stop_tasks(finding: &ReportedFinding) -> bool {
     finding.stage.stops != FailureScope::Nothing
-        || finding.says_tasks_will_not_start()
+        || finding.says_tasks_might_not_start()
         || rules::definition(finding.rule).has(RuleTag::LosesVariable)
 }
 

@@ -35,9 +35,9 @@ STACK = json.dumps({"services": {
     "mesh": {"image": "example/mesh:1", "ports": ["81:80"]},
     "unknown": {"image": "example/mesh:1", "ports": ["82:80"], "deploy": {"update_config": FIRST}},
     "host": {"image": "example/gate:1", "ports": [{"target": 80, "published": 83, "mode": "host"}], "deploy": {"mode": "global"}},
-    "front": {"image": "nginx:1.28", "volumes": ["./site.conf:/etc/nginx/conf.d/site.conf:ro"]},
+    "front": {"image": "nginx:1.28", "configs": [{"source": "site", "target": "/etc/nginx/conf.d/site.conf"}]},
     "api": {"image": "example/api:1"},
-}})
+}, "configs": {"site": {"file": "./site.conf"}}})
 put("stack.yml", STACK)
 put("new.yml", STACK.replace("web:1.0", "web:1.1"))
 put("site.conf", "server { location / { proxy_pass http://tasks.api; } }\n")

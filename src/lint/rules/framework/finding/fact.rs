@@ -21,8 +21,10 @@ pub(crate) enum FindingFact {
     PartialRelease(Box<PartialRelease>),
     /// Its global service matches no node. That can be intended, unless the service has tasks now.
     LeavesNoNode,
-    /// It says that the tasks of its service will not start, although its rule fails no deploy.
-    TasksWillNotStart,
+    /// It says that the tasks of its service might not start, although its rule fails no deploy.
+    TasksMightNotStart,
+    /// Its tasks start and then damage their data, although its rule usually keeps tasks from starting.
+    OnlyDamagesData,
     /// The name in the swarm of the config or secret that its fix renames, because Docker rejects the new content.
     RenamedObject(String),
     /// The deploy certainly separates its service from this data.
@@ -145,10 +147,16 @@ impl<S> Finding<S> {
         self.facts.iter().any(|it| matches!(it, FindingFact::LeavesNoNode))
     }
 
-    /// Whether it says that tasks will not start, although its rule fails no deploy.
+    /// Whether it says that tasks might not start, although its rule fails no deploy.
     #[doc(hidden)]
-    pub fn says_tasks_will_not_start(&self) -> bool {
-        self.facts.iter().any(|it| matches!(it, FindingFact::TasksWillNotStart))
+    pub fn says_tasks_might_not_start(&self) -> bool {
+        self.facts.iter().any(|it| matches!(it, FindingFact::TasksMightNotStart))
+    }
+
+    /// Whether the tasks of its service start, so that the harm is to their data.
+    #[doc(hidden)]
+    pub fn only_damages_data(&self) -> bool {
+        self.facts.iter().any(|it| matches!(it, FindingFact::OnlyDamagesData))
     }
 
     /// Returns the name of the config or secret that its fix renames.
