@@ -76,6 +76,8 @@ pub struct NeighborStack {
     pub subnets: Vec<(String, String)>,
     /// The names in the swarm of the secrets that it declares.
     pub secrets: Vec<String>,
+    /// Whether its deploy can attach services to further networks, through a file that was not read or a tool.
+    pub may_have_unseen_networks: bool,
     /// Its proxies with their files.
     pub routing: DerivedCache,
     /// The paths of its stack files for messages, by the sources that its spans refer to.
@@ -100,7 +102,13 @@ impl NeighborStack {
         });
         let name = self.name.clone();
         let file = self.file.clone();
-        Self { name, file, services: services.collect(), ..Self::default() }
+        Self {
+            name,
+            file,
+            services: services.collect(),
+            may_have_unseen_networks: self.may_have_unseen_networks,
+            ..Self::default()
+        }
     }
 }
 
@@ -138,6 +146,7 @@ pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
         networks: created(stack).map(|it| it.value.clone()).collect(),
         subnets: subnets.collect(),
         secrets: stack.secrets.iter().map(secret_name).collect(),
+        may_have_unseen_networks: stack.unknown.partial.is_some() || stack.tool.adds_networks,
         ..NeighborStack::default()
     }
 }

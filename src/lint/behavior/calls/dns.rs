@@ -106,6 +106,11 @@ impl<'a> DnsMember<'a> {
         }
     }
 
+    /// Whether it is a service of another stack whose deploy may attach it to networks that its files do not show.
+    fn may_have_unseen_networks(self) -> bool {
+        matches!(self.home, Home::Neighbor(stack, _) if stack.may_have_unseen_networks)
+    }
+
     /// Whether the service has an alias on the network with this key.
     fn has_alias_on(self, key: &str, alias: &str) -> bool {
         let attached = self.service.networks.iter().filter(|it| it.name.value == key);
@@ -584,18 +589,14 @@ impl Candidate {
             is_asked && member_networks.iter().any(|their| network.is(their))
         });
 
-        // A service of another stack that lists no networks is on that stack's `default` network, which can be declared
-        // under any name. For a call by full name, such as `shop_db`, that network counts as unknown.
-        let is_neighbor_on_default =
-            |it: DnsMember| matches!(it.home, Home::Neighbor(..)) && it.service.networks.is_empty();
-        let may_meet_on_default = name == NameKind::Full
-            && (is_neighbor_on_default(caller) || is_neighbor_on_default(member));
         let has_unknown_network =
-            networks.iter().chain(&member_networks).any(|it| it.name.is_none())
-                || may_meet_on_default;
+            networks.iter().chain(&member_networks).any(|it| it.name.is_none());
+        // Many stacks have a `db`, so only a call by full name, such as `shop_db`, suggests that a deploy connects them.
+        let may_be_connected_by_deploy = name == NameKind::Full
+            && (caller.may_have_unseen_networks() || member.may_have_unseen_networks());
         let shares_network = match turn {
             Some(_) => Some(true),
-            None if has_unknown_network => None,
+            None if has_unknown_network || may_be_connected_by_deploy => None,
             None => Some(false),
         };
 
