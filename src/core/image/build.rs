@@ -36,6 +36,8 @@ pub struct Builds {
     pub pushed: Arc<Vec<String>>,
     /// The images that the deploy itself builds under a fixed tag, and that nothing pushes.
     pub unpushed: Vec<String>,
+    /// The same for the scripts that are no part of the deploy, and that update no service themselves.
+    pub unpushed_elsewhere: Vec<String>,
     /// The images that the deploy builds, and that nothing brings to another node, with `*` for each unknown part.
     pub undistributed: Vec<String>,
     /// The full names of the services that the deploy also updates by command, with `*` for each unknown part.
@@ -162,13 +164,31 @@ impl Builds {
 
     /// Whether the deploy builds an image again, but leaves the service with this key on the old one.
     pub fn misses(&self, image: &str, service: &str) -> bool {
-        let is_it = |it: &String| {
-            image_repository_name(it) == image_repository_name(image) && tag_of(it) == tag_of(image)
-        };
-        let name = format!("*_{service}");
-        self.unpushed.iter().any(is_it)
-            && !self.updated_services.iter().any(|it| may_equal(it, &name))
+        has_image(&self.unpushed, image) && !self.updates(service)
     }
+
+    /// Like [`Self::misses`], for an image that another script builds, as `build.sh` does for `deploy.sh`.
+    pub fn misses_build_elsewhere(&self, image: &str, service: &str) -> bool {
+        // Between the two scripts, a person can push `acme/shop`, or raise the version of `shop:1.4`.
+        let may_be_pushed = image.contains('/');
+        let has_version = tag_of(image).contains(|it: char| it.is_ascii_digit());
+        if may_be_pushed || has_version {
+            return false;
+        }
+        has_image(&self.unpushed_elsewhere, image) && !self.updates(service)
+    }
+
+    /// Whether the deploy also updates the service with this key by command.
+    fn updates(&self, service: &str) -> bool {
+        let name = format!("*_{service}");
+        self.updated_services.iter().any(|it| may_equal(it, &name))
+    }
+}
+
+fn has_image(images: &[String], image: &str) -> bool {
+    images.iter().any(|it| {
+        image_repository_name(it) == image_repository_name(image) && tag_of(it) == tag_of(image)
+    })
 }
 
 fn tag_of(image: &str) -> &str {

@@ -7,7 +7,8 @@
 //! task with `No such image`.
 //!
 //! Local images cause trouble even on a single node, because they have no registry digest. If you rebuild the image
-//! with the same tag and redeploy, Swarm sees no change and keeps running the old code.
+//! with the same tag and redeploy, Swarm sees no change and keeps running the old code. This rule reports that if
+//! your deploy builds the image, or if another script builds one with a name such as `shop:latest`.
 //!
 //! ## Example
 //!
@@ -71,9 +72,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 
     let Some((written, image)) = parsed_image_reference(service) else { return };
-    if stays_on_old_build(service, written, stack, context) {
+    if let Some(builder) = builder_without_update(service, written, stack, context) {
         context
-            .report(written, format!("the deploy rebuilds {}, but {} will keep the old image", backticked(written), backticked_name(service)))
+            .report(written, format!("{builder} rebuilds {}, but {} will keep the old image", backticked(written), backticked_name(service)))
             .note("An image that is not pushed has no digest, so with the same tag the service does not change.")
             .help(Help::from("use a new tag for each build, such as the commit").or("push the image to a registry"));
         return;
@@ -161,22 +162,31 @@ fn push_help(name: &str) -> String {
     format!("{push}; a private one needs `--with-registry-auth`")
 }
 
-/// Whether the deploy builds the image under a fixed tag, and nothing else replaces the tasks.
-fn stays_on_old_build(
+/// Says what builds the image under a fixed tag, such as "the deploy", if nothing replaces the tasks afterwards.
+fn builder_without_update(
     service: &Named<Service>,
     image: &Text,
     stack: &Stack,
     context: &RuleContext,
-) -> bool {
+) -> Option<&'static str> {
+    let builds = &stack.context.builds;
+    // On several nodes, such an image is reported because they cannot pull it. Pushing it solves both problems.
+    let can_move = || stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes;
+    let builder = if builds.misses(image, &service.name) {
+        "the deploy"
+    } else if builds.misses_build_elsewhere(image, &service.name) && !can_move() {
+        "a script"
+    } else {
+        return None;
+    };
+
     let changes_service = |it: &VariableUse| {
         it.path.get(1) == Some(&service.name.value) && may_differ_per_build(&it.name, context)
     };
     // A version in a variable is probably raised for each release.
     let is_fixed = !image.place.is_interpolated() || tag(image).is_none_or(|it| it == "latest");
-    stack.context.builds.misses(image, &service.name)
-        && is_fixed
-        && !may_be_job(service)
-        && !stack.unknown_uses().any(changes_service)
+    let is_replaced = may_be_job(service) || stack.unknown_uses().any(changes_service);
+    (is_fixed && !is_replaced).then_some(builder)
 }
 
 /// Whether a variable might get a new value with each build, as its time or its commit does. Swarm then replaces the
@@ -198,9 +208,8 @@ fn may_differ_per_build(variable: &str, context: &RuleContext) -> bool {
     ];
     const OF_SHELL: [&str; 6] = ["HOME", "LOGNAME", "PATH", "PWD", "SHELL", "USER"];
 
-    let is_computed = !context.surroundings.method.builds.unpushed.is_empty()
-        && context.surroundings.gives_variable(variable)
-        && !OF_SHELL.contains(&variable);
+    let is_computed =
+        context.surroundings.gives_variable(variable) && !OF_SHELL.contains(&variable);
     !is_secret_name(variable)
         && (is_computed || variable.split('_').any(|it| OF_BUILD.contains(&it)))
 }

@@ -239,16 +239,22 @@ impl BuildFacts {
         }
     }
 
+    /// Returns the images that the wanted runs build under a fixed tag, and that no script pushes.
+    fn unpushed(&self, is_wanted: impl Fn(&String) -> bool) -> Vec<String> {
+        let is_pushed = |image: &String| {
+            self.pushed.iter().any(|it| may_equal(it, image_repository_name(image)))
+        };
+        let builds = self.local.iter().filter(|(run, image)| is_wanted(run) && !is_pushed(image));
+        builds.map(|(_, image)| image.clone()).collect()
+    }
+
     /// Returns the facts for one stack.
     pub(super) fn of_stack(&self, stack: &DeployFacts) -> Builds {
+        let is_of_deploy = |run: &String| stack.routes.iter().any(|it| it.run == *run);
         let of_deploy = |all: &[(String, String)]| -> Vec<String> {
-            let own = all.iter().filter(|(run, _)| stack.routes.iter().any(|it| it.run == *run));
-            own.map(|(_, name)| name.clone()).collect()
+            all.iter().filter(|(run, _)| is_of_deploy(run)).map(|(_, name)| name.clone()).collect()
         };
-        let mut unpushed = of_deploy(&self.local);
-        unpushed.retain(|image| {
-            !self.pushed.iter().any(|it| may_equal(it, image_repository_name(image)))
-        });
+        let updates_services = |run: &String| self.updated.iter().any(|(it, _)| it == run);
 
         let recreated =
             stack.routes.iter().flat_map(|it| recreated_objects::before(it, &self.object_commands));
@@ -256,7 +262,8 @@ impl BuildFacts {
         Builds {
             all: Arc::clone(&self.all),
             pushed: Arc::clone(&self.pushed),
-            unpushed,
+            unpushed: self.unpushed(is_of_deploy),
+            unpushed_elsewhere: self.unpushed(|run| !is_of_deploy(run) && !updates_services(run)),
             undistributed: self.undistributed.of(&stack.routes),
             updated_services: of_deploy(&self.updated),
             created: Arc::clone(&self.created),
