@@ -3,7 +3,7 @@
 run explain '"task: non-zero exit (137): do…"'; says 'health check failed'; says no-trunc; lacks memory
 run explain 'no suitable node (insufficien…'; says 'free memory'; lacks 'constraints|\(COUNT'
 run explain '"no suitable node (2 nodes not…"'; says drain; lacks memory
-run explain '"invalid mount config for type…"'; says 'several errors'; says 'does not have the directory'; says 'target of a mount'; says no-trunc
+run explain '"invalid mount config for type…"'; says 'several errors'; says 'does not have the file or directory'; says 'target of a mount'; says no-trunc
 run explain '"starting container failed: OC…"'; says 'several errors'; lacks 'published port'
 run explain '"starting container failed: fa…"'; says 'port of the node is already in use\.'; lacks ': WHAT'
 run explain 'service web: secret not found: shop_d…'; says 'secret create NAME'
