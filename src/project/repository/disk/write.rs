@@ -30,16 +30,37 @@ pub fn replace(path: &Path, read: &str, text: &str) -> io::Result<()> {
     let before = Disk.read(&path)?;
     let bytes = encode(text, &before);
     if FileKind::Stack.decode(&before).ok().as_deref() != Some(read) {
-        return Err(io::Error::other(
-            "another process changed it in the meantime; run the command again",
-        ));
+        return Err(changed_meanwhile());
     }
 
     atomically(&path, &bytes, Readers::Owner, |file| {
         keep_owner(&metadata, file.path())?;
         file.as_file().set_permissions(metadata.permissions())?;
+
+        // Syncing the new file takes long enough for another command to replace the old one.
+        #[cfg(unix)]
+        let _lock = lock(&path)?;
+        if fs::read(&path)? != before {
+            return Err(changed_meanwhile());
+        }
         Ok(file.persist(&path).map(drop)?)
     })
+}
+
+/// Keeps other commands from replacing a file until the result is dropped. On Windows, a lock would block reading too.
+#[cfg(unix)]
+fn lock(path: &Path) -> io::Result<fs::File> {
+    let file = fs::File::open(path)?;
+    match file.try_lock() {
+        // The holder is about to replace the file, so waiting would only lead to the same error.
+        Err(fs::TryLockError::WouldBlock) => Err(changed_meanwhile()),
+        // Some network file systems have no locks, which must not keep their users from writing.
+        Ok(()) | Err(fs::TryLockError::Error(_)) => Ok(file),
+    }
+}
+
+fn changed_meanwhile() -> io::Error {
+    io::Error::other("another process changed it in the meantime; run the command again")
 }
 
 /// Writes a file that only its owner can read. Replaces an existing file.
@@ -275,6 +296,22 @@ mod tests {
         assert_eq!(std::fs::read(&path).expect("a file"), b"new");
         assert!(replace(&path, "new", "fixed").is_ok());
         assert_eq!(std::fs::read(&path).expect("a file"), b"fixed");
+        assert_eq!(std::fs::read_dir(folder.path()).expect("a folder").count(), 1);
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn a_file_that_another_command_is_replacing_is_not_replaced() {
+        let folder = tempfile::tempdir().expect("a folder");
+        let path = folder.path().join("swarm-plan.toml");
+        std::fs::write(&path, "old").expect("a file");
+
+        let other_command = super::lock(&path).expect("a lock");
+        assert!(replace(&path, "old", "new").is_err());
+        assert_eq!(std::fs::read(&path).expect("a file"), b"old");
+
+        other_command.unlock().expect("no lock");
+        assert!(replace(&path, "old", "new").is_ok());
         assert_eq!(std::fs::read_dir(folder.path()).expect("a folder").count(), 1);
     }
 }
