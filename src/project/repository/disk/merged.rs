@@ -10,9 +10,9 @@ use crate::repository::disk::git_process;
 /// The most files of a branch that are compared, so that they fit on a command line.
 const MAX_FILES: usize = 500;
 
-/// The options of `diff-tree` for a patch that depends on neither the configuration nor the lines around an edit.
-const PATCH: [&str; 6] =
-    ["diff-tree", "--patch", "--unified=0", "--no-renames", "--no-ext-diff", "--no-textconv"];
+/// The options of `diff-tree` for a patch that does not depend on the configuration. It needs the lines around an edit:
+/// `patch-id` ignores line numbers, so the same edit in another service would count as merged.
+const PATCH: [&str; 5] = ["diff-tree", "--patch", "--no-renames", "--no-ext-diff", "--no-textconv"];
 
 /// Whether `HEAD` certainly has the changes that lead from the commit `fork` to the commit `tip`.
 pub(crate) fn is_merged(root: &Path, fork: &str, tip: &str) -> bool {
