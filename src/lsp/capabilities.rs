@@ -16,9 +16,7 @@ pub(super) fn of(client: &EditorClient) -> Value {
             "triggerCharacters": [":", " ", "$", "{", "*", "/", "=", "[", ","],
             "resolveProvider": true,
         },
-        "codeActionProvider": {
-            "codeActionKinds": ["quickfix", "refactor.rewrite", "source.fixAll.swarm-plan"],
-        },
+        "codeActionProvider": code_actions(client),
         "executeCommandProvider": { "commands": [saving::COMMAND] },
         "inlayHintProvider": true,
         "codeLensProvider": {},
@@ -61,4 +59,12 @@ pub(super) fn of(client: &EditorClient) -> Value {
         "capabilities": capabilities,
         "serverInfo": { "name": "swarm-plan", "version": env!("CARGO_PKG_VERSION") },
     })
+}
+
+/// Offers code actions only to a client that can apply their edits. To any other, a server may send nothing but commands.
+fn code_actions(client: &EditorClient) -> Value {
+    if !client.takes_action_literals {
+        return json!(false);
+    }
+    json!({ "codeActionKinds": ["quickfix", "refactor.rewrite", "source.fixAll.swarm-plan"] })
 }

@@ -32,6 +32,8 @@ pub(super) struct EditorClient {
     pub creates_files: bool,
     /// Whether the client runs the commands of the server, and makes the edits that they ask for.
     pub runs_commands: bool,
+    /// Whether the client accepts code actions that have an edit, and not only commands.
+    pub takes_action_literals: bool,
     /// Whether the client shows why a code action is disabled.
     pub shows_disabled_actions: bool,
     pub hierarchical_symbols: bool,
@@ -105,6 +107,9 @@ impl EditorClient {
                 .and_then(Value::as_array)
                 .is_some_and(|operations| operations.iter().any(|operation| operation == "create")),
             runs_commands: is_enabled("workspace/applyEdit"),
+            // A client that describes none of its features is no editor, and learns all that the server offers.
+            takes_action_literals: is_declared("textDocument/codeAction/codeActionLiteralSupport")
+                || !is_declared("textDocument"),
             shows_disabled_actions: is_enabled("textDocument/codeAction/disabledSupport"),
             hierarchical_symbols: is_enabled(
                 "textDocument/documentSymbol/hierarchicalDocumentSymbolSupport",

@@ -112,6 +112,11 @@ fn rule(id: &str, levels: &[Severity]) -> Value {
     })
 }
 
+/// Returns a message object. Single braces would start a placeholder, so `${TAG}` is written as `${{TAG}}`.
+fn message(text: &str) -> Value {
+    json!({ "text": text.replace('{', "{{").replace('}', "}}") })
+}
+
 fn level(severity: Severity) -> &'static str {
     match severity {
         Severity::Error => "error",
@@ -154,14 +159,14 @@ fn result(
     set("ruleId", json!(finding.rule));
     set("ruleIndex", json!(rule));
     set("level", json!(level(finding.severity)));
-    set("message", json!({ "text": text }));
+    set("message", message(&text));
     set("locations", json!([location]));
     set("partialFingerprints", json!({ "swarmPlan/v1": print }));
 
     let related = finding.related.iter().enumerate().map(|(at, label)| {
         let mut location = locator.location(label.span);
         location["id"] = json!(at + 1);
-        location["message"] = json!({ "text": escape_control_chars(label.text()) });
+        location["message"] = message(&escape_control_chars(label.text()));
         location
     });
     let related: Vec<_> = related.collect();
@@ -221,7 +226,7 @@ impl Locator<'_> {
             .into_values()
             .map(|(file, edits)| json!({ "artifactLocation": file, "replacements": edits }));
         json!({
-            "description": { "text": fix.title() },
+            "description": message(fix.title()),
             "artifactChanges": changes.collect::<Vec<_>>(),
         })
     }

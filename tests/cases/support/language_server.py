@@ -12,7 +12,7 @@ class LanguageServer:
         self.process = subprocess.Popen([program, "lsp"], cwd=root, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         assert self.process.stdin and self.process.stdout
         self.input, self.output, self.requests = self.process.stdin, self.process.stdout, 0
-        self.ask("initialize", {"rootUri": root.as_uri(), "capabilities": capabilities})
+        self.offered = self.ask("initialize", {"rootUri": root.as_uri(), "capabilities": capabilities})["capabilities"]
         self.send(method="initialized", params={})
 
     def __enter__(self) -> "LanguageServer":
