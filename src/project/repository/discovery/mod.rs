@@ -188,6 +188,7 @@ fn discover(
     }
     entry_matching::replace_discovered(declarations, declared, &mut stacks, &mut left_out);
     parts.extend(compose_includes::of_guesses(&world, declarations, &stacks));
+    parts.extend(compose_includes::bases(&world));
     compose_includes::remove(&parts, &mut stacks, &mut left_out);
     left_out.sort_by(|a, b| a.path.cmp(&b.path));
 
@@ -322,7 +323,10 @@ fn interpret_scripts(
         // `.gitlab-ci.yml` may have no command itself, and only include the files with the deploy jobs.
         let includes_jobs =
             script.path == script::gitlab::PIPELINE && script.text.contains("include");
-        script::may_call(world, script) || script::may_write(world, &script.text) || includes_jobs
+        script::may_call(world, script)
+            || script::may_write(world, &script.text)
+            || script::may_render_yaml(script)
+            || includes_jobs
     };
     let relevant = scripts.iter().chain(possible_callers.iter().filter(is_caller));
 

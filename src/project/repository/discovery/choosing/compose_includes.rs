@@ -1,11 +1,13 @@
 //! Finds the files that a stack pulls in with Compose's `extends` or `include`. They aren't stacks of their own.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::source::SourceId;
 use swarm_plan_core::yaml::{self, Node};
+use swarm_plan_lint::deploy_tools::Tool;
 
 use crate::repository::discovery::base::deploy_facts::DeployEvidence;
+use crate::repository::discovery::base::name_words::split_lowercase_words;
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::base::stack_definition::ExcludedStackFile;
 use crate::repository::discovery::base::yaml_nodes::entries;
@@ -16,8 +18,12 @@ use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 
 /// Records the parts of each stack that Compose renders, so that naming or opening a part checks that stack.
 pub(crate) fn record(world: &DiscoveryFiles, stacks: &mut [DiscoveredStack]) {
-    for found in stacks.iter_mut().filter(|it| it.facts.method.pipeline.is_some()) {
-        found.facts.parts = reachable_files(world, &found.stack.files);
+    for found in stacks {
+        // doco-cd resolves `include` with the library of Compose.
+        let method = &found.facts.method;
+        if method.pipeline.is_some() || method.tool == Some(Tool::DocoCd) {
+            found.facts.parts = reachable_files(world, &found.stack.files);
+        }
     }
 }
 
@@ -52,6 +58,53 @@ pub(crate) fn of_guesses(
         parts.extend(reached.into_iter().filter(|it| !is_called_stack(it)));
     }
     parts
+}
+
+/// Returns the files that only serve as a base for `extends`, even if the file that extends them is skipped.
+///
+/// Being extended is not enough, because a file for development can extend the real stack. A base also leaves the image
+/// of a service to the other file, or has a name such as `common.yml`.
+pub(crate) fn bases(world: &DiscoveryFiles) -> BTreeSet<String> {
+    // Each extended file, with the keys of the services that get an image from the other file.
+    let mut extended: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for file in world.stack_files.keys().filter(|it| world.stack_text(it).contains("extends")) {
+        let root = yaml::parse(SourceId::default(), &world.stack_text(file)).root;
+        for service in entries(root.get("services")) {
+            let Some((base, key)) = extended_service(file, &service.node) else { continue };
+            if base != *file && world.tree.has(&base) {
+                let completed = has_image(&service.node).then(|| key.to_owned());
+                extended.entry(base).or_default().extend(completed);
+            }
+        }
+    }
+
+    extended.retain(|file, keys| is_named_base(file) || lacks_image(world, file, keys));
+    let bases: Vec<_> = extended.into_keys().collect();
+    let of_bases = reachable_files(world, &bases).into_iter().filter(|it| !is_called_stack(it));
+    of_bases.chain(bases).collect()
+}
+
+fn is_named_base(file: &str) -> bool {
+    let words = split_lowercase_words(path::name(file));
+    words.iter().any(|it| matches!(it.as_str(), "base" | "common" | "defaults" | "shared"))
+}
+
+/// Returns the path and the key of the service that a `service` of `file` extends, if it names a file.
+fn extended_service<'n>(file: &str, service: &'n Node) -> Option<(String, &'n str)> {
+    let extends = service.get("extends")?;
+    let base = path::join(path::folder(file), extends.get("file")?.as_text()?);
+    Some((base, extends.get("service")?.as_text()?))
+}
+
+fn has_image(service: &Node) -> bool {
+    service.get("image").is_some() || service.get("build").is_some()
+}
+
+/// Whether a file gives no image to one of the services with these `keys`.
+fn lacks_image(world: &DiscoveryFiles, file: &str, keys: &BTreeSet<String>) -> bool {
+    let root = yaml::parse(SourceId::default(), &world.stack_text(file)).root;
+    let services = entries(root.get("services"));
+    services.iter().any(|it| keys.contains(&it.key.text) && !has_image(&it.node))
 }
 
 /// Removes the `parts` from the guessed stacks and the skipped files. A part that has its own command stays a stack.

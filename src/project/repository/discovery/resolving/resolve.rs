@@ -730,12 +730,15 @@ impl Resolver<'_, '_> {
             return template.is_some_and(|it| self.has_services(&it));
         }
 
-        let file = locate::exact(self.world, source, wanted).filter(|it| is_yaml(it));
-        file.is_some_and(|file| {
-            (!output.is_changed && output.sources.len() == 1)
-                || kind_of(path::name(&file).as_ref()).is_some()
-                || self.world.tree.text(&file).and_then(|it| StackFile::read(&it)).is_some()
-        })
+        let Some(file) = locate::exact(self.world, source, wanted) else { return false };
+        if !is_yaml(&file) {
+            // The `src` of Ansible's `template` can have any name, such as `shop.j2`.
+            return output.processing.filters == [["template"]] && self.has_services(&file);
+        }
+
+        (!output.is_changed && output.sources.len() == 1)
+            || kind_of(path::name(&file).as_ref()).is_some()
+            || self.world.tree.text(&file).and_then(|it| StackFile::read(&it)).is_some()
     }
 
     /// Returns the evidence that the deploy reads more than the files of `reading`.

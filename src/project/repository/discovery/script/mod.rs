@@ -94,6 +94,15 @@ pub(super) fn may_write(world: &DiscoveryFiles, text: &str) -> bool {
     text.contains("sed -i") || world.mentions_stack_file(text) || world.mentions_missing(text)
 }
 
+/// Whether an Ansible task may render a template to a YAML file, which a task in another file can deploy. The name of
+/// the template, such as `shop.j2`, need not show that it is a stack.
+pub(super) fn may_render_yaml(script: &ScriptFile) -> bool {
+    let writes_yaml = |line: &str| line.contains("dest") && path::mentions_yaml(line);
+    script.kind == ScriptFormat::Yaml
+        && script.text.contains("template:")
+        && script.text.lines().any(writes_yaml)
+}
+
 /// Returns whether a file can name stack files without a command, as those of tools and actions do.
 pub(super) fn lists(path: &str, kind: ScriptFormat, text: &str) -> bool {
     let has = |word: &&str| memmem::find(text.as_bytes(), word.as_bytes()).is_some();
