@@ -19,6 +19,7 @@ use crate::stack::{
     File, Stack, check, exposure, image, joined, merge, substitution_markers, support,
     unknown_text, version,
 };
+use crate::value::client::DockerClient;
 use crate::value::release::Release;
 use crate::value::{duration, port};
 use crate::yaml::{Document, Node, Value};
@@ -394,7 +395,7 @@ fn validate(
         problems.iter().filter(|it| it.refusal.is_some() && own.contains(&it.span.source));
     let mut reported: FxHashSet<_> = refused.map(|it| (it.span.start(), it.span.end())).collect();
 
-    let violations = check::check(file.tree(), minor, &formats(release));
+    let violations = check::check(file.tree(), minor, &formats(input.environment.client()));
     // All violations are reported, but Docker prints only one. A higher weight makes that one the predicted
     // error.
     let printed_by_docker = check::dockers_choice(&violations);
@@ -428,10 +429,11 @@ fn service_of(violation: &check::Violation) -> Option<String> {
     }
 }
 
-fn formats(release: Release) -> check::Formats {
+fn formats(client: DockerClient) -> check::Formats {
     check::Formats {
+        accepts_dates: client.accepts_dates(),
         duration: |text| duration::read(text).is_ok(),
-        port: match release {
+        port: match client.release() {
             Release::V28 => |text| port::read_as(text, Release::V28).is_ok(),
             Release::V29 => |text| port::read_as(text, Release::V29).is_ok(),
         },

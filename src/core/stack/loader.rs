@@ -28,6 +28,8 @@ pub struct ToolEffects {
     pub is_merged: bool,
     /// Whether the tool can attach services to networks that the files do not name.
     pub adds_networks: bool,
+    /// Whether the tool sends `security_opt` to the manager, which Docker does not.
+    pub applies_security_options: bool,
     /// The name of the tool, if it adds `traefik.swarm.network` to a service whose domain it manages.
     pub adding_swarm_label: Option<&'static str>,
     /// The name of the tool, if it resolves relative paths in its own container.

@@ -355,6 +355,9 @@ pub struct FileObject {
     pub driver: Option<Text>,
     pub driver_opts: Labels,
     pub template_driver: Option<Text>,
+    /// Whether a deploy tool takes the value from `content` or `environment`, so that there is no `file`.
+    #[doc(hidden)]
+    pub is_inline: bool,
     pub extras: Vec<Named<Node>>,
 }
 

@@ -95,7 +95,10 @@ fn container_place(
             Some(variable.place)
         }
         "Healthcheck" => health_place(service.healthcheck.as_ref()?, path),
-        "Privileges" => Some(service.credential_spec.as_ref()?.place),
+        "Privileges" => {
+            let of_credentials = service.credential_spec.as_ref().map(|it| it.place);
+            of_credentials.or_else(|| Some(service.security_opt.first()?.place))
+        }
         "Hostname" => Some(service.hostname.as_ref()?.place),
         "Image" => Some(service.image.as_ref()?.place),
         _ => None,

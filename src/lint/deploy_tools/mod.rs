@@ -11,6 +11,7 @@ mod additions;
 mod ansible;
 pub mod command;
 pub mod compose;
+mod doco_cd;
 mod dokploy;
 pub mod env_file;
 pub mod fresh_value;
@@ -396,7 +397,15 @@ impl StackLoader for ToolLoader {
             (None, None) => None,
         };
         let disk = GeneratedEnvFile { disk: input.disk, generated };
-        let mut stack = (behavior.load)(self, sources, &Input { disk: &disk, ..*input });
+        let client = input.environment.client();
+        let lenient = behavior
+            .may_accept_dates
+            .then(|| input.environment.clone().with_client(client.accepting_dates()));
+        let environment = lenient.as_ref().unwrap_or(input.environment);
+        let mut stack =
+            (behavior.load)(self, sources, &Input { disk: &disk, environment, ..*input });
+        // A cached stack is only reused for the client that it records.
+        stack.client = client;
 
         // Some tools rename configs and secrets, as by appending a hash of their content.
         if !self.method.keeps_names

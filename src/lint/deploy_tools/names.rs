@@ -40,6 +40,11 @@ pub(super) fn doco_cd(object: &Object) -> String {
     }
 }
 
+/// Like [`doco_cd`], for a value that is in no file. The key of the object takes the place of the file's name.
+pub(super) fn doco_cd_inline(stack: &str, key: &str, name: &str, value: &str) -> String {
+    doco_cd(&Object { stack, key, name, file: Path::new(key), content: value.as_bytes() })
+}
+
 /// Fills `{stack}`, `{name}`, `{sha256}` and `{md5}` into a pattern.
 fn by_pattern(pattern: &str, object: &Object) -> String {
     let digest = Md5::digest(object.content);

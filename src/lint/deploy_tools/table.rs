@@ -5,7 +5,8 @@ use swarm_plan_core::stack::{Input, Stack};
 
 use crate::deploy_tools::names::{self, ObjectNaming};
 use crate::deploy_tools::{
-    DeployFlags, ResolveImage, ToolLoader, ansible, compose, dokploy, load_unchanged, template,
+    DeployFlags, ResolveImage, ToolLoader, ansible, compose, doco_cd, dokploy, load_unchanged,
+    template,
 };
 
 /// How a tool differs from `docker stack deploy`.
@@ -21,6 +22,8 @@ pub(super) struct Behavior {
     pub(super) has_switches: bool,
     /// Whether it resolves relative paths in its own container, so that not even its node has them.
     pub(super) has_own_paths: bool,
+    /// Whether Docker may accept a date without quotes, because the tool adds them, or has a client of an unknown version.
+    pub(super) may_accept_dates: bool,
     /// The name of an env file that the tool writes next to the stack file.
     pub(super) generated_env_file: Option<&'static str>,
     /// Names a config or secret after its content.
@@ -39,6 +42,7 @@ const PLAIN: Behavior = Behavior {
     has_own_variables: false,
     has_switches: false,
     has_own_paths: false,
+    may_accept_dates: true,
     generated_env_file: None,
     object_name: None,
     adds_label: |_, _| false,
@@ -77,7 +81,7 @@ macro_rules! tools {
 
 tools! {
     /// `docker stack deploy` of the Docker CLI 28.2.2.
-    Docker => PLAIN,
+    Docker => Behavior { may_accept_dates: false, ..PLAIN },
     /// `docker compose config | docker stack deploy`, with Compose 5.5.1.
     ComposeConfig => Behavior { name: "compose-config", load: compose::load, ..PLAIN },
     /// Portainer 2.23.0. Pruning and resolving depend on how an update is started. It writes `stack.env`
@@ -119,18 +123,20 @@ tools! {
         load: template::load,
         ..PLAIN
     },
-    /// doco-cd 0.110.1.
+    /// doco-cd 0.147.0.
     DocoCd => Behavior {
         name: "doco-cd",
         flags: DeployFlags { prune: Some(true), with_registry_auth: Some(true), ..DEFAULT_FLAGS },
         object_name: Some(names::doco_cd),
         adds_label: |label, _| label.starts_with("cd.doco."),
+        load: doco_cd::load,
         ..PLAIN
     },
     /// The module `docker_stack` of community.docker 5.2.2.
     Ansible => Behavior {
         name: "ansible",
         flags: DEFAULT_FLAGS,
+        may_accept_dates: false,
         load: ansible::load,
         ..PLAIN
     },

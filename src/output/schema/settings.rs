@@ -182,7 +182,7 @@ pub(in crate::output) fn tool_names() -> Vec<&'static str> {
 fn docker_versions() -> Vec<Value> {
     let names = DockerClient::VERSIONS.map(|it| json!(it.to_string()));
     let numbers = DockerClient::VERSIONS.map(Value::from);
-    names.chain(numbers).chain([json!("20.10"), json!(20.10)]).collect()
+    names.chain(numbers).chain([json!("20.10"), json!(20.10), json!("29.7"), json!(29.7)]).collect()
 }
 
 /// Returns the schema of `[rules]`, whose keys are the ids of rules and policies.

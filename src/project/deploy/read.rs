@@ -310,7 +310,9 @@ impl StackDeploy {
             None => self.read_client_of_managers(workspace),
         };
         let of_day = || DockerClient::of_past_deploy(self.options.day?);
-        self.options.levels.client.or_else(of_day).or_else(of_managers).unwrap_or_default()
+        let inferred =
+            || of_day().or_else(of_managers).unwrap_or_default().on_day(self.options.day);
+        self.options.levels.client.unwrap_or_else(inferred)
     }
 
     /// Reads the nodes only to learn the version of the managers.

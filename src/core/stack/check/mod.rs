@@ -25,6 +25,8 @@ pub struct Formats {
     pub duration: fn(&str) -> bool,
     /// Whether a string is a valid port or port range.
     pub port: fn(&str) -> bool,
+    /// Whether a date without quotes counts as a string.
+    pub accepts_dates: bool,
 }
 
 /// A violation of the schema.
@@ -88,6 +90,8 @@ pub enum ViolationKind {
         allowed: &'static [&'static str],
     },
     BelowMinimum,
+    /// A date without quotes, where the client wants a string.
+    UnquotedDate,
 }
 
 /// Returns all violations of the schema of version `3.minor`. Non-string keys are left to

@@ -6,7 +6,7 @@ use crate::stack::keys::{NEWEST, Shape, TOP, Type, shapes};
 use crate::yaml::{self, Node, TypingSlip};
 
 /// The format of a value says nothing about the structure.
-const ANY_FORMAT: Formats = Formats { duration: |_| true, port: |_| true };
+const ANY_FORMAT: Formats = Formats { duration: |_| true, port: |_| true, accepts_dates: true };
 
 /// Returns the keys and values of a stack file that are in the wrong place, or are missing. A scalar of the wrong type
 /// doesn't count, because it might be a variable.

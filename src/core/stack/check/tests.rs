@@ -16,6 +16,7 @@ use crate::yaml::{Entry, Key, Map, Node, Value};
 const FORMATS: Formats = Formats {
     duration: |text| text.ends_with('s') && text.starts_with(|first: char| first.is_ascii_digit()),
     port: |it| it.parse::<u16>().is_ok() || it.split_once(':').is_some(),
+    accepts_dates: true,
 };
 
 /// Builds a tree without source locations from JSON.

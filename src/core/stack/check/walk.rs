@@ -267,8 +267,23 @@ impl<'a> Walk<'a> {
                 let docker_message = "Must be greater than or equal to 0";
                 self.note(node.place, docker_message, ViolationKind::BelowMinimum)
             }
-            _ => 0,
+            _ => self.date(node, shape),
         }
+    }
+
+    /// Rejects a date without quotes, if the client does. It does not look at a value whose type the schema leaves open.
+    fn date(&mut self, node: &Node, shape: &Shape) -> i64 {
+        let is_date = matches!(node.value, Value::Timestamp(_));
+        if !is_date || self.formats.accepts_dates || shape.types().is_empty() {
+            return 0;
+        }
+
+        let docker = format!("{}: invalid jsonType time.Time", self.field());
+        let score = self.note(node.place, "", ViolationKind::UnquotedDate);
+        if let Some(violation) = self.found.last_mut() {
+            violation.docker = docker;
+        }
+        score
     }
 
     fn inside(&mut self, step: Step<'a>, node: &'a Node, shape: &'static Shape) -> i64 {

@@ -75,7 +75,10 @@ impl SpecConverter<'_> {
             _ => declared.name.place,
         };
         // The file can't be looked up here, as for `file: ${CERT}`, but the deploy may well find it.
-        if self.stack.files_elsewhere.contains(&file) || self.stack.is_unknown(place.span) {
+        let is_elsewhere =
+            self.stack.files_elsewhere.contains(&file) || self.stack.is_unknown(place.span);
+        // An inline value can have passwords from variables. Its hash in the name already shows a change.
+        if is_elsewhere || declared.is_inline {
             return Some(if self.read_data { Data::unknown() } else { Data::default() });
         }
 

@@ -3,6 +3,7 @@
 use crate::source::Named;
 use crate::stack::StackProblemDetails;
 use crate::stack::fault::{Crash, Undecodable};
+use crate::stack::field::known_items;
 use crate::stack::model::{Service, UpdateConfig, text};
 use crate::swarm::convert::task::{log_driver, placement};
 use crate::swarm::convert::{IMAGE_LABEL, SpecConverter, map, owned};
@@ -23,7 +24,12 @@ impl SpecConverter<'_> {
         let restart_policy = self.restart_policy(service);
         let healthcheck = self.healthcheck(service);
         let networks = self.attachments(service);
-        let privileges = self.privileges(service, &configs);
+        let mut privileges = self.privileges(service, &configs);
+        if self.stack.tool.applies_security_options {
+            for option in known_items(&service.security_opt) {
+                privileges.apply_security_option(option);
+            }
+        }
         // Docker accepts a null ulimit until this point, and then crashes on it.
         for limit in service.ulimits.iter().filter(|it| it.is_null) {
             let found = "null".to_owned();

@@ -17,6 +17,38 @@ pub struct Privileges {
     pub no_new_privileges: bool,
 }
 
+impl Privileges {
+    /// Applies an entry of `security_opt`, such as `no-new-privileges:true`. Returns `false` if a service cannot have it.
+    ///
+    /// The file of a seccomp profile is not read.
+    #[doc(hidden)]
+    pub fn apply_security_option(&mut self, option: &str) -> bool {
+        // `label=level:s0` has both separators.
+        let parts = option.split_once('=').or_else(|| option.split_once(':'));
+        match parts.unwrap_or((option, "true")) {
+            ("no-new-privileges", value) => {
+                self.no_new_privileges = value.starts_with(['t', 'T', '1'])
+            }
+            ("apparmor", "unconfined") => {
+                self.app_armor = Some(AppArmor { mode: "disabled".to_owned() })
+            }
+            ("seccomp", profile) => {
+                let mode = match profile {
+                    "unconfined" => "unconfined",
+                    "builtin" => "default",
+                    _ => "custom",
+                };
+                self.seccomp = Some(Seccomp { mode: mode.to_owned(), ..Seccomp::default() });
+            }
+            ("label", label) => {
+                return self.selinux_context.get_or_insert_default().apply_label(label);
+            }
+            _ => return false,
+        }
+        true
+    }
+}
+
 /// The source of a Windows managed service account. Exactly one field must be set.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "PascalCase")]
@@ -37,6 +69,21 @@ pub struct SeLinuxContext {
     #[serde(rename = "Type")]
     pub kind: String,
     pub level: String,
+}
+
+impl SeLinuxContext {
+    /// Applies a label such as `disable` or `type:spc_t`. Returns `false` if a service cannot have it.
+    fn apply_label(&mut self, label: &str) -> bool {
+        match label.split_once(':').unwrap_or((label, "")) {
+            ("disable", "") => self.disable = true,
+            ("user", value) => value.clone_into(&mut self.user),
+            ("role", value) => value.clone_into(&mut self.role),
+            ("type", value) => value.clone_into(&mut self.kind),
+            ("level", value) => value.clone_into(&mut self.level),
+            _ => return false,
+        }
+        true
+    }
 }
 
 /// The seccomp settings, which restrict system calls.

@@ -61,7 +61,17 @@ pub const OVERRIDE_FILES: [&str; 4] = [
 /// loader, but with Compose's rules for those steps, so that findings still point into the user's files.
 pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
     let pipeline = loader.method.pipeline.clone().unwrap_or_else(ComposePipeline::unknown);
-    let mut project = read_project(&pipeline, &loader.root, sources, input);
+    load_printed_by(&pipeline, loader, sources, input)
+}
+
+/// Like [`load`], for the output of a given `pipeline`.
+pub(super) fn load_printed_by(
+    pipeline: &ComposePipeline,
+    loader: &ToolLoader,
+    sources: &mut Sources,
+    input: &Input,
+) -> Stack {
+    let mut project = read_project(pipeline, &loader.root, sources, input);
     let mut documents = std::mem::take(&mut project.documents);
 
     // Compose names objects after the project, so find out whether its name is known. `given_name` comes from `-p` or
@@ -85,7 +95,7 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     // `printer` rewrites the result into what `docker compose config` prints. It also collects in `raw` the env files
     // with `format: raw`, so that `disk` can tell them from those in the syntax of Compose.
     let raw = RefCell::default();
-    let mut printer = ComposeConfigPrinter::new(&pipeline, input, &raw);
+    let mut printer = ComposeConfigPrinter::new(pipeline, input, &raw);
     let mut combine = |files: &[File], sources: &Sources| {
         let roots: Vec<_> = files.iter().map(File::tree).collect();
         let paths = PathStyle { base: input.working_dir, variables: None };

@@ -112,6 +112,12 @@ impl ComposePipeline {
         Self { unknown_filters: vec![String::new()], ..Self::default() }
     }
 
+    /// Returns the pipeline of a tool that has Compose built in, and adapts all of its output to Docker.
+    pub(in crate::deploy_tools) fn within_tool(project_name: &str) -> Self {
+        let project_name = Some(project_name.to_owned());
+        Self { project_name, sample: OBJECT_NAME.to_owned(), ..Self::default() }
+    }
+
     /// Adds a filter. `apply` returns what it prints for an input, or `None` if that is not known.
     pub fn add_filter(&mut self, words: &[String], apply: impl Fn(&str) -> Option<String>) {
         match apply(&self.sample) {

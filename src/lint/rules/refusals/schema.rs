@@ -85,7 +85,21 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
                 "write 0 or a larger number",
             );
         }
+        ViolationKind::UnquotedDate => {
+            reporter.emit_with(&table::WRONG_TYPE, |context| unquoted_date(span, context));
+        }
     }
+}
+
+/// Describes a date that the client rejects. The fix is unsafe, because it changes the value that an older client sends.
+fn unquoted_date(span: Span, context: &RuleContext) -> FindingWording {
+    let quoted = format!("\"{}\"", context.text(span));
+    let patch = context.editable_entry_at(span).and_then(|it| it.write(&quoted));
+    words(
+        "since version 29.8, the Docker client rejects a date without quotes",
+        "put the value in quotes",
+    )
+    .fix(Patch::risky(patch, "put the value in quotes"))
 }
 
 /// The lists in which a later item overrides an earlier one.

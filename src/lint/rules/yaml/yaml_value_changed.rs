@@ -4,7 +4,8 @@
 //!
 //! Labels, environment variables and options are strings, but YAML parses some unquoted values as numbers or dates.
 //! Docker converts them back to strings in its own format, so `1.10` becomes `1.1`, `0027` becomes `23`, and
-//! `2024-11-20` becomes `2024-11-20 00:00:00 +0000 UTC`. Since version 29.8, the client rejects such a date instead.
+//! `2024-11-20` becomes `2024-11-20 00:00:00 +0000 UTC`. Since version 29.8, the client rejects such a date instead,
+//! which `wrong-type` reports.
 //!
 //! ## Example
 //!
@@ -30,8 +31,7 @@
 //!
 //! ## Source
 //!
-//! Docker CLI 28.2.2: `docker stack config` prints what is sent. Reported in greenbone/docs#549. For 29.8,
-//! `cli/compose/schema/schema.go` of docker/cli was read, but not run.
+//! Docker CLI 28.2.2: `docker stack config` prints what is sent. Reported in greenbone/docs#549.
 
 use swarm_plan_core::secret::in_variable;
 use swarm_plan_core::source::Named;
@@ -53,11 +53,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let written = |it: &&Variable| !it.from_shell && it.env_file.is_none();
     for variable in service.environment.iter().filter(written) {
         if let Some(text) = &variable.value {
-            check_value(&variable.name.value, text, context);
+            check_value(&variable.name.value, text, stack, context);
         }
     }
 
@@ -65,16 +65,21 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let logging = service.logging.iter().flat_map(|it| &it.options);
     let all = labels.chain(&service.labels).chain(&service.sysctls);
     for entry in all.chain(logging.flat_map(|it: &Labels| it)) {
-        check_value(&entry.name.value, &entry.value, context);
+        check_value(&entry.name.value, &entry.value, stack, context);
     }
 }
 
-fn check_value(name: &str, text: &Text, context: &mut RuleContext) {
+fn check_value(name: &str, text: &Text, stack: &Stack, context: &mut RuleContext) {
     let written = context.text(text.span());
     let number = written.starts_with(|c: char| c.is_ascii_digit() || "+-.".contains(c))
         && written.contains(|c: char| c.is_ascii_digit());
     let is_same = written == text.value || written.contains(['\n', '\r', '"', '\'', '$']);
     if !number || is_same || text.place.is_interpolated() || text.value.is_empty() {
+        return;
+    }
+
+    // A value that Docker rejects, as a newer client does a date, already has an error.
+    if stack.problems.iter().any(|it| it.span == text.span() && it.refusal.is_some()) {
         return;
     }
 
@@ -87,7 +92,7 @@ fn check_value(name: &str, text: &Text, context: &mut RuleContext) {
     };
     let finding = context.report(text, message);
     finding.help("put the value in quotes").fix(Patch::risky(quoted, "put the value in quotes"));
-    // Of all such values, only a date has a time. We don't know the minor version of the client.
+    // Of all such values, only a date has a time.
     if text.value.contains(':') {
         finding.note("Since version 29.8, the Docker client rejects a date without quotes.");
     }

@@ -179,7 +179,12 @@ fn deployment(
         Some(items.iter().filter_map(Node::as_text).map(|it| path::join(directory, it)).collect())
     };
 
-    let exists = |file: &String| world.stack_file(file).is_some();
+    // A file that only includes others has no services, so it is not among the stack files.
+    let only_includes = |file: &String| {
+        let text = world.has_file(file).then(|| read_script(world.tree, file)).flatten();
+        text.is_some_and(|it| it.lines().any(|line| line.starts_with("include:")))
+    };
+    let exists = |file: &String| world.stack_file(file).is_some() || only_includes(file);
     let files = paths("compose_files").filter(|it| !it.is_empty()).or_else(|| {
         DEFAULT_FILES.iter().map(|it| path::join(directory, it)).find(exists).map(|it| vec![it])
     });
