@@ -5,7 +5,7 @@ from past import HOUR, JOB, SITE, git, new_repository, release, run_releases
 
 def settings(first: int, second: int) -> str:
     sections = [[f"{name} {it}\n" for it in range(8)] for name in ("mail", "payment")]
-    for lines, timeout in zip(sections, (first, second), strict=True):
+    for lines, timeout in zip(sections, (first, second)):
         lines[4] = f"timeout {timeout}\n"
     return "".join(sections[0] + sections[1])
 
