@@ -99,7 +99,7 @@ use crate::repository::discovery::interpreting::script_facts::{DeployCommand, Sc
 use crate::repository::discovery::interpreting::{programs, result_cache};
 use crate::repository::discovery::reading::classify::{self, ClassifiedFiles};
 use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, SearchAmong};
-use crate::repository::discovery::reading::script_text::mentions_build;
+use crate::repository::discovery::reading::script_text::{may_call_workflow, mentions_build};
 use crate::repository::discovery::resolving::deploy_gaps::DeployGaps;
 use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 use crate::repository::discovery::resolving::{
@@ -161,6 +161,8 @@ fn discover(
     let mut world =
         DiscoveryFiles::new(tree, stack_files, callable_scripts(&scripts, &possible_callers));
     world.stack_texts = stack_texts;
+    let workflows = all_scripts.iter().filter(|it| may_call_workflow(it));
+    world.workflows = Arc::new(workflows.map(|it| (it.path.clone(), it.text.clone())).collect());
 
     let facts = interpret_scripts(&world, &scripts, &possible_callers);
 

@@ -169,7 +169,9 @@ pub(crate) fn follow(
     // to what scripts need, so that most edits of a stack file invalidate no result.
     let recording = RecordingFiles::new(world.tree.texts);
     let tree = Tree::new(root.clone(), world.tree.files.clone(), &recording);
+    let workflows = Arc::clone(&world.workflows);
     let mut world = DiscoveryFiles::new(&tree, outlines(world), world.scripts.clone());
+    world.workflows = workflows;
     let answers = &mut LookupAnswers::default();
 
     let mut spent = 0;

@@ -18,7 +18,7 @@ use crate::repository::discovery::base::tree::Tree;
 use crate::repository::discovery::base::{file_log, path};
 use crate::repository::discovery::reading::name_kinds::{NameKind, NameKinds};
 use crate::repository::discovery::reading::script_text::{
-    MAX_SCRIPT, decode_script, mentions_build, mentions_deploy,
+    MAX_SCRIPT, decode_script, may_call_workflow, mentions_build, mentions_deploy,
 };
 use crate::repository::discovery::reading::stack_file::{
     StackFile, is_stack_template, resembles_stack,
@@ -94,13 +94,13 @@ pub(crate) fn read(
     files
 }
 
-/// Whether a file is YAML that neither has services nor mentions a deploy.
+/// Whether a file is YAML that has no services, and neither mentions a deploy nor calls a workflow.
 pub(crate) fn is_unrelated_yaml(tree: &Tree, path: &str, lists_deploys: ListsDeploys) -> bool {
     detect_script_format(path) == Some(ScriptFormat::Yaml)
-        && matches!(
-            classify(tree, path, ScriptFormat::Yaml, lists_deploys),
-            None | Some(FileClass::PossibleCaller(_))
-        )
+        && match classify(tree, path, ScriptFormat::Yaml, lists_deploys) {
+            Some(FileClass::PossibleCaller(script)) => !may_call_workflow(&script),
+            class => class.is_none(),
+        }
 }
 
 /// Returns the path and the class of each relevant file, in the given order.
@@ -264,11 +264,13 @@ fn has_relevant_command(
 }
 
 /// Whether a file might call a script that deploys, or write one of its files.
-fn may_be_caller(ScriptFile { path, kind, text }: &ScriptFile, is_called_stack: bool) -> bool {
+fn may_be_caller(script: &ScriptFile, is_called_stack: bool) -> bool {
+    let ScriptFile { path, kind, text } = script;
     match kind {
         ScriptFormat::Yaml => {
             let writes_file = text.contains(" dest:") || text.contains(" dest=");
-            path.starts_with('.') || (writes_file && !is_called_stack)
+            path.starts_with('.')
+                || ((writes_file || may_call_workflow(script)) && !is_called_stack)
         }
         ScriptFormat::Document => path::name(path).to_lowercase().starts_with("readme"),
         ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Just => true,

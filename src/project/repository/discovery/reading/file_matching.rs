@@ -17,6 +17,7 @@ use crate::repository::discovery::base::placeholder::{self, StringPart};
 use crate::repository::discovery::base::regex_cache::compiled;
 use crate::repository::discovery::base::script_format::command_name;
 use crate::repository::discovery::base::tree::Tree;
+use crate::repository::discovery::reading::script_text::OWN_REPOSITORY;
 use crate::repository::discovery::reading::stack_file::StackFile;
 use crate::repository::disk;
 use crate::repository::disk::walk::link_target;
@@ -38,6 +39,8 @@ pub(crate) struct DiscoveryFiles<'t> {
     pub(crate) stack_texts: FxHashMap<String, Arc<str>>,
     /// The contents of the shell scripts and Makefiles whose calls are followed, by path. Scripts must use [`DiscoveryFiles::script`].
     pub scripts: BTreeMap<String, String>,
+    /// The contents of the workflows that may call another, by path. Scripts must use [`DiscoveryFiles::callers`].
+    pub(crate) workflows: Arc<BTreeMap<String, String>>,
     /// The words with which `scripts` are called.
     commands: FxHashSet<String>,
     /// Searches a text for all `commands` at once.
@@ -66,6 +69,11 @@ pub(crate) enum FileLookup {
     DirectoriesBelow(String),
     Find(Query),
     Script(String),
+    /// Which workflows in a directory mention the path of a workflow or an action.
+    Callers {
+        directory: String,
+        used: String,
+    },
     /// Whether a script is called with this word.
     Command(String),
     /// Whether this text has such a word.
@@ -108,6 +116,7 @@ impl<'t> DiscoveryFiles<'t> {
             stack_files,
             stack_texts: FxHashMap::default(),
             scripts,
+            workflows: Arc::default(),
             commands,
             command_names: OnceLock::new(),
             missing: OnceLock::new(),
@@ -133,7 +142,10 @@ impl<'t> DiscoveryFiles<'t> {
                 hash_of(self.directories_below(path).collect::<Vec<_>>())
             }
             FileLookup::Find((folders, path, among)) => hash_of(self.find(folders, path, *among)),
-            FileLookup::Script(path) => hash_of(self.scripts.get(path)),
+            FileLookup::Script(path) => {
+                hash_of(self.scripts.get(path).or(self.workflows.get(path)))
+            }
+            FileLookup::Callers { directory, used } => hash_of(self.callers(directory, used)),
             FileLookup::Command(word) => hash_of(self.is_command(word)),
             FileLookup::Call(text) => hash_of(self.has_call(text)),
             FileLookup::StackFile(path) => hash_of(self.stack_file(path)),
@@ -217,6 +229,24 @@ impl<'t> DiscoveryFiles<'t> {
     pub(crate) fn script(&self, path: &str) -> Option<&str> {
         self.note(|| FileLookup::Script(path.to_owned()));
         self.scripts.get(path).map(String::as_str)
+    }
+
+    /// Returns the path and the text of each workflow in `directory` that mentions the workflow or the action at the path
+    /// `used`. Only those become inputs of the script that asks.
+    pub(crate) fn callers(&self, directory: &str, used: &str) -> Vec<(&String, &String)> {
+        self.note(|| FileLookup::Callers {
+            directory: directory.to_owned(),
+            used: used.to_owned(),
+        });
+        let spellings = OWN_REPOSITORY.map(|it| format!("{it}{used}"));
+
+        let near = self.workflows.iter().filter(|(file, _)| path::folder(file) == directory);
+        let callers: Vec<_> =
+            near.filter(|(_, text)| spellings.iter().any(|it| text.contains(it))).collect();
+        for (file, _) in &callers {
+            self.note(|| FileLookup::Script((*file).clone()));
+        }
+        callers
     }
 
     /// Whether a word calls one of the scripts that are followed.

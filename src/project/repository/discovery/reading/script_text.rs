@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 use memchr::memmem;
 use swarm_plan_core::source::decode_lossy;
 
+use crate::repository::discovery::base::script_format::{ScriptFile, ScriptFormat};
 use crate::repository::discovery::base::tree::Tree;
 use crate::repository::discovery::reading::{batch, powershell};
 
@@ -13,6 +14,9 @@ pub(crate) const MAX_SCRIPT: usize = 1 << 20;
 
 /// The start of each script that `diff --script` writes.
 pub const RELEASE_SCRIPT_START: &str = "#!/bin/sh\n# Written by `swarm-plan diff --script`.";
+
+/// What a value of `uses` starts with if it names a path of the same repository.
+pub(crate) const OWN_REPOSITORY: [&str; 2] = ["./", "$/"];
 
 /// How far the options of one command can be from each other, in bytes.
 const COMMAND_LENGTH: usize = 400;
@@ -44,6 +48,13 @@ impl Dialect {
             Self::Batch => batch::translate(&script),
         }
     }
+}
+
+/// Whether a script is a workflow that may call a reusable workflow or an action of its own repository.
+pub(crate) fn may_call_workflow(ScriptFile { kind, text, .. }: &ScriptFile) -> bool {
+    *kind == ScriptFormat::Yaml
+        && text.contains("uses:")
+        && OWN_REPOSITORY.iter().any(|it| text.contains(it))
 }
 
 /// Returns the text of a script or an env file, or `None` if it is binary or cannot be read.

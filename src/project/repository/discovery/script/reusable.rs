@@ -7,7 +7,7 @@ use swarm_plan_core::yaml::{self, Node};
 use crate::repository::discovery::base::yaml_nodes::entries;
 use crate::repository::discovery::base::{path, placeholder};
 use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
-use crate::repository::discovery::reading::script_text::read_script;
+use crate::repository::discovery::reading::script_text::OWN_REPOSITORY;
 use crate::repository::discovery::script::budget::ScriptBudget;
 use crate::repository::discovery::script::scalar;
 use crate::repository::discovery::script::scope::{
@@ -17,9 +17,6 @@ use crate::repository::discovery::shell::ShellState;
 
 /// GitHub's limit for the levels of workflows that call each other.
 const MAX_LEVELS: usize = 10;
-
-/// What a value of `uses` starts with if it names a path of the same repository.
-const OWN_REPOSITORY: [&str; 2] = ["./", "$/"];
 
 /// Returns the path in a value of `uses`, unless that names another repository.
 pub(super) fn own_path(uses: &str) -> Option<&str> {
@@ -53,14 +50,16 @@ pub(super) fn with_inputs(
     // The callers are searched for in this directory.
     let directory = if is_action { ".github/workflows" } else { path::folder(own_file) };
     let mut states = Vec::new();
-    'callers: for (file, text) in possible_callers(world, directory, uses_path, chain, budget) {
+    let mut callers = world.callers(directory, uses_path);
+    callers.retain(|(file, _)| chain.len() < MAX_LEVELS && !chain.contains(&file.as_str()));
+    'callers: for (file, text) in callers {
         // Parsing a caller counts towards the work limit, by a rough estimate of 32 units for each byte.
         if !budget.spend(32 * text.len()) {
             break;
         }
 
         // The caller can be a reusable workflow itself.
-        let caller = yaml::parse(SourceId::default(), &text).root;
+        let caller = yaml::parse(SourceId::default(), text).root;
         let caller_states =
             with_inputs(world, &[chain, &[file.as_str()]].concat(), &caller, start, budget);
 
@@ -105,27 +104,6 @@ fn with_defaults(start: &ShellState, declaration: &Node) -> ShellState {
         state.variables.insert(&name, &placeholder::variable(&name, default.as_deref()));
     }
     state
-}
-
-/// Returns the path and the text of each workflow in `directory` that mentions the path `used`, and is not in the `chain`.
-fn possible_callers(
-    world: &DiscoveryFiles,
-    directory: &str,
-    used: &str,
-    chain: &[&str],
-    budget: &ScriptBudget,
-) -> impl Iterator<Item = (String, String)> {
-    let spellings = OWN_REPOSITORY.map(|it| format!("{it}{used}"));
-
-    world
-        .files_below(directory)
-        .map(move |name| path::join(directory, name))
-        .filter(move |file| {
-            path::is_yaml(file) && chain.len() < MAX_LEVELS && !chain.contains(&file.as_str())
-        })
-        .filter_map(move |file| read_script(world.tree, &file).map(|text| (file, text)))
-        .take_while(move |(_, text)| budget.spend(256 + text.len()))
-        .filter(move |(_, text)| spellings.iter().any(|it| text.contains(it)))
 }
 
 /// Returns the states inside nested mappings, one for each row of their matrices.
