@@ -17,6 +17,9 @@ const ROOT: &str = "//";
 pub(crate) const TEMPLATES: [&str; 10] =
     ["j2", "jinja", "jinja2", "tmpl", "tpl", "template", "erb", "gotmpl", "mustache", "hbs"];
 
+/// The words that mark a sample of an env file, as in `.env.example`.
+pub(crate) const SAMPLE_WORDS: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "tpl"];
+
 /// The root of the tree as [`rooted`] writes it.
 pub(crate) const ROOTED: &str = "//.";
 
@@ -28,6 +31,13 @@ pub(crate) fn folder(path: &str) -> &str {
 /// Returns the last component of a path.
 pub(crate) fn name(path: &str) -> &str {
     last_slash(path).map_or(path, |it| &path[it + 1..])
+}
+
+/// Whether the name of a file says that it is a sample, as `.env.example` and `sample.env` do. `example.org.env` is none.
+pub(crate) fn is_sample(path: &str) -> bool {
+    let name = name(path);
+    let last_word = name.trim_suffix(".env").rsplit(['.', '-', '_']).next().unwrap_or(name);
+    SAMPLE_WORDS.iter().any(|it| it.eq_ignore_ascii_case(last_word))
 }
 
 fn last_slash(path: &str) -> Option<usize> {

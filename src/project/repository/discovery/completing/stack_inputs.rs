@@ -12,15 +12,14 @@ use crate::repository::discovery::base::tree::Tree;
 use crate::repository::discovery::reading::file_matching::DiscoveryFiles;
 use crate::repository::discovery::resolving::written_files;
 
-/// Suffixes that mark an example of an env file.
-const EXAMPLES: [&str; 6] = ["example", "sample", "template", "dist", "tmpl", "tpl"];
-
 /// Returns the directories that have an example env file, such as `.env.example`, `env.example` or
 /// `example.env`.
 pub(crate) fn with_examples<'t>(tree: &'t Tree) -> BTreeSet<&'t str> {
     let is_example = |name: &str| {
         let ending = name.trim_prefix('.').strip_prefix("env.");
-        ending.or_else(|| name.strip_suffix(".env")).is_some_and(|it| EXAMPLES.contains(&it))
+        ending
+            .or_else(|| name.strip_suffix(".env"))
+            .is_some_and(|it| path::SAMPLE_WORDS.contains(&it))
     };
     let examples = tree.files.iter().filter(|it| is_example(path::name(it)));
     examples.map(|it| path::folder(it)).collect()
@@ -103,7 +102,7 @@ pub(crate) fn is_always_set(name: &str, from: &str) -> bool {
 
 /// Returns whether a missing file has a sample next to it, as `live.env` has in `live.sample`.
 pub(crate) fn has_sample(world: &DiscoveryFiles, file: &str) -> bool {
-    let is_sample = |word: &String| EXAMPLES.contains(&word.as_str());
+    let is_sample = |word: &String| path::SAMPLE_WORDS.contains(&word.as_str());
     let own = |name: &str| {
         split_lowercase_words(name).into_iter().filter(|it| it != "env" && !is_sample(it))
     };

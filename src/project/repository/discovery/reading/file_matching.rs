@@ -371,7 +371,11 @@ impl<'t> DiscoveryFiles<'t> {
         if let Some(found) = cache().get(&query) {
             return found.clone();
         }
-        let found = self.unrecorded(|| self.search(folders, wanted, among));
+        let mut found = self.unrecorded(|| self.search(folders, wanted, among));
+        // `.env.$STAGE` also matches `.env.example`, but nobody has a stage of that name.
+        if among == SearchAmong::Files && !placeholder::is_known(wanted) && !names_sample(wanted) {
+            found.retain(|it| !path::is_sample(&it.path));
+        }
         cache().insert(query, found.clone());
         found
     }
@@ -621,6 +625,11 @@ impl<'t> DiscoveryFiles<'t> {
             }
         }
     }
+}
+
+/// Whether a path with unknown parts asks for a sample, as `$APP.env.example` and `${FILE:-.env.example}` do.
+fn names_sample(wanted: &str) -> bool {
+    path::is_sample(&placeholder::settled(wanted).unwrap_or(wanted.into()))
 }
 
 /// Hashes an answer. Equal hashes are taken for equal answers, so this avoids the collision-prone `FxHasher`.

@@ -10,7 +10,6 @@ use swarm_plan_lint::deploy_tools::loaded_env_files::{
 };
 use swarm_plan_lint::deploy_tools::shell_file::{self, UnexpandedValue};
 
-use crate::repository::discovery::base::name_words::{environment, split_lowercase_words};
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::base::placeholder::{self, StringPart};
 use crate::repository::discovery::interpreting::programs::ProgramAction;
@@ -54,7 +53,7 @@ impl ShellInterpreter<'_, '_> {
         // The reader of a document fills in a blank such as `<folder>`, so it stands for no file in particular.
         let has_blank = self.place.is_document && path.contains(&placeholder::unknown());
         let mut found = if has_blank { Vec::new() } else { self.find(&state, path) };
-        found.retain(|it| !is_mistaken_for_env_file(path, &it.path));
+        found.retain(|it| !self.is_matched_by_chance(path, &state, &it.path));
         if found.is_empty() {
             let is_tested = self.tested_files.contains(path::name(path));
             let need = if is_tested { FileNeed::Tested } else { FileNeed::Required };
@@ -72,6 +71,25 @@ impl ShellInterpreter<'_, '_> {
                 load(self, state, file)
             });
         distinct(all.collect())
+    }
+
+    /// Whether the path `written` matches a `file` only because it matches every file there, as `./$ENV_FILE` and
+    /// `$SCRIPT_DIR/$1` match the Makefile. A directory of its own, as in `envs/$1`, says more.
+    fn is_matched_by_chance(&self, written: &str, state: &ShellState, file: &str) -> bool {
+        let default = match placeholder::parts(written)[..] {
+            [StringPart::Variable(_, default)] => default,
+            [.., StringPart::Known(folder), StringPart::Variable(_, default)]
+                if folder.ends_with('/') =>
+            {
+                default
+            }
+            _ => return false,
+        };
+        let folder = path::folder(file);
+        let is_general_folder = folder.is_empty()
+            || folder == path::folder(&self.place.path)
+            || state.folders.iter().any(|it| it == folder);
+        is_general_folder && default.map(path::name) != Some(path::name(file))
     }
 
     /// Exports the variables of a file as a tool such as `dotenv` does.
@@ -642,16 +660,4 @@ fn is_foreign_library(written: &str, resolved: Option<&str>) -> bool {
     let is_script_of_unknown_folder =
         resolved.is_none() && is_library(written) && name.contains('.');
     NAMES.contains(&name) || written.contains("/profile.d/") || is_script_of_unknown_folder
-}
-
-/// Whether `file` is a script such as `build.sh`, which only matches because the path `wanted` is a variable such as
-/// `$ENV_FILE`.
-fn is_mistaken_for_env_file(wanted: &str, file: &str) -> bool {
-    let [StringPart::Variable(variable, default)] = placeholder::parts(wanted)[..] else {
-        return false;
-    };
-    variable.to_ascii_lowercase().contains("env")
-        && is_library(file)
-        && !default.is_some_and(is_library)
-        && split_lowercase_words(path::name(file)).iter().all(|it| environment(it).is_none())
 }
