@@ -176,6 +176,8 @@ pub struct DeployMethod {
     pub fresh_values: BTreeMap<String, fresh_value::FreshValue>,
     /// The variables whose values the deploy computes itself, so that the user need not provide them.
     pub computed_variables: BTreeSet<String>,
+    /// The variables that count as set only because a script reads them, as in `docker run --env URL="$URL"`.
+    pub read_variables: BTreeSet<String>,
     /// The variables that a workflow takes from its secrets, as in `${{ secrets.PAYMENT_KEY }}`.
     pub ci_secrets: BTreeSet<String>,
     /// The swarm that the deploy command selects. `None` if no script runs the Docker client on the user's machine

@@ -432,8 +432,16 @@ fn fails_without(file: &Path, deploy: &StackDeploy, base: &dyn Files, checkout: 
 
 /// Returns the variables that had a value, and that nothing sets today.
 fn lost_variables(old: ReportedVersion, new: ReportedVersion) -> Vec<LostInput> {
+    let method = &new.deploy.source.method;
+    let loads_unread_file = method.absent_env_files().next().is_some()
+        || method.loaded_env_files.sequence.has_unknown_source(false);
+
     let mut lost = Vec::new();
     for (name, is_set) in &new.report.variables {
+        // A variable that the old script only read has probably come from that file, and still does.
+        if loads_unread_file && old.deploy.source.method.read_variables.contains(name) {
+            continue;
+        }
         let was_set = old.report.variables.get(name) == Some(&true);
         if was_set && !is_set && !new.deploy.source.deploy_time_variables.names.contains(name) {
             lost.push(LostInput::Variable(name.clone()));

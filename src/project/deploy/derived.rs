@@ -169,6 +169,7 @@ impl StackDeploy {
         used.deploy_time_variables.names.retain(|name| may_use(name));
         used.method.variables.retain(|name, _| may_use(name));
         used.method.computed_variables.retain(|name| may_use(name));
+        used.method.read_variables.retain(|name| may_use(name));
         used.method.ci_secrets.retain(|name| may_use(name));
         used.method.lost_variables.retain(|it| may_use(&it.name));
         used.method.created_objects.retain(|(_, name)| may_use(name));

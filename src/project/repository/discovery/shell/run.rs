@@ -135,6 +135,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         // are all of these `inputs` known.
         for deploy in &mut self.facts.deploys[first_new_deploy..] {
             if self.facts.budget.spend(64 * self.inputs.len()) {
+                let only_read = self.inputs.iter().filter(|it| !deploy.given.contains(*it));
+                deploy.method.read_variables.extend(only_read.cloned());
                 deploy.given.extend(self.inputs.iter().cloned());
             }
             // The environment may have still more variables, as in a GitLab job that uses one from the project's
