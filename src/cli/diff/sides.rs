@@ -312,6 +312,7 @@ fn read_swarm_as_old_side(
                 deploy.keep_inventory(&workspace);
             }
             deploy.swarm.nodes = Some(args.stack.nodes.as_ref().unwrap_or(path).clone());
+            deploy.options.absent_env_files = deploy::AbsentEnvFiles::ReadIfIgnored;
         }
         return Ok((
             OldSideSource::Snapshot(Arc::new(snapshot), path.clone()),

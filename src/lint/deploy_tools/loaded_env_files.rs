@@ -57,6 +57,8 @@ pub enum FileNeed {
     Tested,
     /// It is loaded only if it exists.
     Optional,
+    /// Only some ways to the deploy load it, for a reason that is unknown, such as the environment.
+    Conditional,
 }
 
 /// The loadings of a deploy, in their order.
@@ -86,7 +88,7 @@ impl EnvLoadings {
     }
 
     /// Combines two ways through a deploy. An absent file that only one loads is optional if the script tests whether it
-    /// exists. Otherwise it depends on something unknown, such as the environment.
+    /// exists, and otherwise conditional.
     pub fn merge(&mut self, other: &Self) {
         let certain =
             |all: &Self| all.0.iter().filter(|it| it.need() != FileNeed::Optional).count();
@@ -104,10 +106,12 @@ impl EnvLoadings {
             let mut merged = loading.clone();
             match (&mut merged, counterpart) {
                 (EnvLoading::Absent { need, .. }, Some(same)) => *need = same.need().max(*need),
-                (EnvLoading::Absent { need: FileNeed::Required, .. }, None) => {
-                    merged = EnvLoading::Unknown;
+                (EnvLoading::Absent { need, .. }, None) => {
+                    *need = match need {
+                        FileNeed::Tested | FileNeed::Optional => FileNeed::Optional,
+                        FileNeed::Required | FileNeed::Conditional => FileNeed::Conditional,
+                    };
                 }
-                (EnvLoading::Absent { need, .. }, None) => *need = FileNeed::Optional,
                 (EnvLoading::Present(_), None) if has_rival_files => merged = EnvLoading::Unknown,
                 _ => {}
             }
@@ -127,10 +131,17 @@ impl EnvLoadings {
             .filter_map(EnvLoading::file)
     }
 
+    /// Returns those of the [`Self::absent_files`] of which every variable is exported.
+    pub fn exported_absent_files(&self) -> impl Iterator<Item = &LoadedFile> {
+        let exported =
+            self.0.iter().filter(|it| matches!(it, EnvLoading::Absent { exports_all: true, .. }));
+        exported.filter_map(EnvLoading::file)
+    }
+
     /// Returns those of the [`Self::absent_files`] without which the deploy doesn't go on.
     pub fn required_absent_files(&self) -> impl Iterator<Item = &LoadedFile> {
         let required = self.0.iter().filter(
-            |it| matches!(it, EnvLoading::Absent { need, .. } if *need != FileNeed::Optional),
+            |it| matches!(it, EnvLoading::Absent { need, .. } if *need < FileNeed::Optional),
         );
         required.filter_map(EnvLoading::file)
     }
@@ -138,18 +149,8 @@ impl EnvLoadings {
     /// Whether variables may come from somewhere that we cannot read, such as a secrets manager. `has_unnamed_variables`
     /// says that the deploy exports more than the names that are known.
     pub fn has_unknown_source(&self, has_unnamed_variables: bool) -> bool {
-        let exports_absent_file =
-            |it: &EnvLoading| matches!(it, EnvLoading::Absent { exports_all: true, .. });
-        self.0.contains(&EnvLoading::Unknown)
-            || (has_unnamed_variables && !self.0.iter().any(exports_absent_file))
-    }
-
-    /// Whether the file at the path `later` is loaded after that at `earlier`.
-    pub fn has_in_order(&self, earlier: &str, later: &str) -> bool {
-        let position = |path: &str| {
-            self.0.iter().rposition(|it| it.file().is_some_and(|file| file.path == path))
-        };
-        position(earlier).zip(position(later)).is_some_and(|(earlier, later)| earlier < later)
+        self.0.iter().any(|it| *it == EnvLoading::Unknown || it.need() == FileNeed::Conditional)
+            || (has_unnamed_variables && self.exported_absent_files().next().is_none())
     }
 }
 

@@ -219,8 +219,6 @@ pub struct DeployMethod {
     /// The overlay networks, secrets and configs that the script creates before it deploys. The name of a secret or
     /// a config has `*` for each unknown part.
     pub created_objects: BTreeSet<(Object, String)>,
-    /// The env files that the deploy loads, but that the repository lacks.
-    pub absent_env_files: Vec<String>,
     /// The scripts with an unfinished merge, by their absolute paths, each with the index of its first such line.
     pub conflicts: BTreeMap<PathBuf, usize>,
     pub refused: refused_commands::RefusedCommands,
@@ -248,6 +246,17 @@ impl DeployMethod {
     /// Whether Compose replaces the variables, and so reads the env files with its own syntax.
     pub fn is_rendered_by_compose(&self) -> bool {
         self.pipeline.is_some() || self.tool() == Tool::ComposeConfig
+    }
+
+    /// Returns the paths of the env files that the deploy loads, but that the repository lacks.
+    pub fn absent_env_files(&self) -> impl Iterator<Item = &String> {
+        let of_scripts = self.loaded_env_files.sequence.absent_files().map(|it| &it.path);
+        self.pipeline.iter().flat_map(|it| &it.absent_env_files).chain(of_scripts)
+    }
+
+    /// Returns those of the [`Self::absent_env_files`] of which a script exports every variable, as after `set -a`.
+    pub fn exported_absent_files(&self) -> impl Iterator<Item = &String> {
+        self.loaded_env_files.sequence.exported_absent_files().map(|it| &it.path)
     }
 
     /// Returns the flags of the deploy, including the defaults of the tool.

@@ -221,7 +221,7 @@ impl ReportedVersion<'_> {
     fn absent_env_files(self, root: &Path) -> BTreeSet<PathBuf> {
         let method = &self.deploy.source.method;
         let of_compose = method.pipeline.iter().flat_map(|it| &it.absent_env_files);
-        of_compose.chain(&method.absent_env_files).map(|it| root.join(it)).collect()
+        of_compose.chain(method.exported_absent_files()).map(|it| root.join(it)).collect()
     }
 
     /// Returns its absent env files that are not among the `known` ones of the `other` version.
@@ -345,12 +345,12 @@ fn lost_files(
 /// Whether a deploy can do without an absent env `file`, as with `[ -f .env ] && . ./.env`.
 fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bool {
     let method = &deploy.source.method;
-    let is_among = |files: &[String]| files.iter().any(|it| deploy.source.root.join(it) == file);
+    let is_file = |path: &String| deploy.source.root.join(path) == file;
     // Without `--env-file`, Compose reads `.env` only if that exists.
     let pipeline = method.pipeline.as_ref();
     let is_compose_default =
-        pipeline.is_some_and(|it| !it.names_env_files && is_among(&it.absent_env_files));
-    let is_also_loaded_by_script = is_among(&method.absent_env_files);
+        pipeline.is_some_and(|it| !it.names_env_files && it.absent_env_files.iter().any(is_file));
+    let is_also_loaded_by_script = method.exported_absent_files().any(is_file);
     if is_compose_default && !is_also_loaded_by_script {
         return true;
     }

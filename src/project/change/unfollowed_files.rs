@@ -422,7 +422,7 @@ impl ChangedDeploy<'_> {
         }
         // As `made.env` in `load > made.env; . ./made.env`. It matters only if a variable has no known value.
         if has_unresolved_variables {
-            generated_files.extend(self.deploy.source.method.absent_env_files.iter().map(name));
+            generated_files.extend(self.deploy.source.method.exported_absent_files().map(name));
         }
         generated_files
     }

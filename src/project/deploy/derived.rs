@@ -10,7 +10,7 @@ use swarm_plan_lint::analysis::settings::Levels;
 use swarm_plan_lint::deploy_tools::{ReleaseMode, Tool};
 
 use crate::deploy::lookups::ImageLookups;
-use crate::deploy::{DeploySource, InputError, RunOptions, StackDeploy, full_path};
+use crate::deploy::{AbsentEnvFiles, DeploySource, InputError, RunOptions, StackDeploy, full_path};
 use crate::repository::discovery::{DeployEvidence, Inventories, Project, ProjectSettings};
 
 impl StackDeploy {
@@ -65,6 +65,7 @@ impl StackDeploy {
 
     /// Treats all variables as unknown, for comparing with a deploy that ran elsewhere.
     pub fn with_unknown_variables(mut self) -> Self {
+        self.options.has_unknown_variables = true;
         self.own_source().deploy_time_variables.others = true;
         self
     }
@@ -101,14 +102,13 @@ impl StackDeploy {
         source.unknown.variables = false;
         source.method.variables.clone_from(&source.listed_variables);
         source.method.loaded_env_files = Arc::default();
-        source.method.absent_env_files.clear();
         source.method.lost_variables.clear();
         deploy
     }
 
     /// Reads the env files that the deploy loads and the repository lacks, as the deploy would on this machine.
     pub fn with_absent_env_files(mut self) -> Self {
-        self.options.reads_absent_env_files = true;
+        self.options.absent_env_files = AbsentEnvFiles::Read;
         let DeploySource { method, deploy_time_variables: given, .. } = self.own_source();
         given.others = method.loaded_env_files.sequence.has_unknown_source(given.others);
         self

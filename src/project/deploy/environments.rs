@@ -197,7 +197,7 @@ impl StackDeploy {
         let source = self.own_source();
         source.sourced_env_files.clear();
         source.method.loaded_env_files = Arc::default();
-        source.method.absent_env_files.clear();
+        source.exports.clear();
         source.method.variables.clear();
         self.with_unknown_variables()
     }

@@ -48,6 +48,9 @@ impl fmt::Debug for SharedFiles {
 #[derive(Clone, Debug, Default)]
 pub struct DeployInputs {
     pub deploy: StackDeploy,
+    /// That deploy with the values of its ignored env files, if any were read. It is kept apart, so that those values never
+    /// pass for committed ones when `deploy` is read again.
+    pub local_deploy: Option<StackDeploy>,
     /// The content of the stack files, followed by that of the inventory.
     pub sources: Sources,
     /// The stack files, in the order in which they are merged.
@@ -103,6 +106,11 @@ impl DeployInputs {
         &**files
     }
 
+    /// The deploy whose variables `environment` has.
+    pub(super) fn loading_deploy(&self) -> &StackDeploy {
+        self.local_deploy.as_ref().unwrap_or(&self.deploy)
+    }
+
     /// The size of the stack files in bytes.
     pub(super) fn size(&self) -> usize {
         self.files.iter().map(|it| self.sources.get(*it).text.len()).sum()
@@ -140,7 +148,7 @@ impl DeployInputs {
             request: self.request(),
             neighbors: &deploy.swarm.neighbors,
             inventory_facts: &deploy.swarm.inventory,
-            method: &deploy.source.method,
+            method: &self.loading_deploy().source.method,
             command_location: match &deploy.source.origin {
                 Some(Origin::Deployed { path, line }) => Some((path, *line)),
                 _ => None,

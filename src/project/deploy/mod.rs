@@ -33,6 +33,7 @@ pub mod inherited_ignores;
 mod inputs;
 pub mod inventory_update;
 pub mod judged_swarm;
+mod local_env_files;
 pub mod lookups;
 pub mod neighbors;
 mod old_side;
@@ -57,7 +58,7 @@ mod working_directory;
 
 pub use error::InputError;
 pub use inputs::{DeployInputs, SharedFiles};
-pub use options::RunOptions;
+pub use options::{AbsentEnvFiles, RunOptions};
 pub use parse_cache::ParseCache;
 pub use paths::{full_path, make_names_relative, relativize_path};
 pub use read::{SharedFileSource, Workspace, directory_of, is_stdin, read_mark, read_text};

@@ -29,8 +29,9 @@ pub struct RunOptions {
     pub requested_flags: DeployFlags,
     /// Whether unknown inputs count as absent.
     pub strict: bool,
-    /// Whether all env files that the deploy loads are read from this machine, even those that the repository lacks.
-    pub reads_absent_env_files: bool,
+    pub absent_env_files: AbsentEnvFiles,
+    /// Whether a variable without a value here is unknown, even if all env files of the deploy have been read.
+    pub has_unknown_variables: bool,
     /// Whether values come only from the shell, the named env files and the settings, and none from a deploy script.
     pub has_only_given_variables: bool,
     /// Whether an unset variable is unknown even in strict mode, because the question is about a deploy that ran elsewhere.
@@ -56,6 +57,18 @@ pub struct RunOptions {
     /// Whether `-c` names files that are not a stack of their repository. Nothing then says that the
     /// repository's stacks take room on its nodes.
     pub is_unrelated_to_repository: bool,
+}
+
+/// What happens to the env files that a deploy loads, and that the repository lacks.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum AbsentEnvFiles {
+    /// Their values are unknown, except in strict mode and with a running swarm, which imply [`Self::ReadIfIgnored`].
+    #[default]
+    Unknown,
+    /// Those that Git ignores are read from this machine.
+    ReadIfIgnored,
+    /// All are read from this machine, even those outside the repository.
+    Read,
 }
 
 impl RunOptions {

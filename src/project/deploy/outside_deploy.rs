@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
-use swarm_plan_lint::deploy_tools::loaded_env_files::EnvLoading;
+use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvLoading, FileNeed};
 use swarm_plan_lint::deploy_tools::shell_file;
 
 use crate::deploy::outside_values::MACHINE_VARIABLES;
@@ -124,7 +124,10 @@ impl ShellComparison<'_> {
     fn exported_by_absent_files(&self, command: &CommandExports) -> BTreeSet<String> {
         let mut names = BTreeSet::new();
         for loading in &command.loaded.sequence.0 {
-            let EnvLoading::Absent { file, exports_all, .. } = loading else { continue };
+            let EnvLoading::Absent { file, exports_all, need } = loading else { continue };
+            if *need == FileNeed::Conditional {
+                continue;
+            }
             let Some(text) = self.text(&file.path) else { continue };
             let has_export =
                 |start: usize| text[..start].trim_end_matches([' ', '\t']).ends_with("export");

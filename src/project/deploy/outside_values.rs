@@ -99,7 +99,7 @@ impl DeployInputs {
 
     /// Returns the variables that the repository sets, without those of the shell and of untracked env files.
     pub(crate) fn committed_variables(&self) -> Environment {
-        let mut deploy = self.deploy.clone();
+        let mut deploy = self.loading_deploy().clone();
         deploy.own_source().env_files.retain(|file| {
             let path = full_path(file);
             self.tree().is_tracked(&path) || is_in_index(&path)

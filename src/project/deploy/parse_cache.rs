@@ -213,6 +213,8 @@ impl StackDeploy {
         let has_same_options = || {
             self.options.levels.object_names() == other.options.levels.object_names()
                 && self.options.strict == other.options.strict
+                && self.options.absent_env_files == other.options.absent_env_files
+                && self.options.has_unknown_variables == other.options.has_unknown_variables
                 && self.options.is_deployed_elsewhere == other.options.is_deployed_elsewhere
         };
         let has_same_swarm = || {

@@ -188,7 +188,9 @@ impl StackDeploy {
         let workspace = &*workspace.with_shell_values(&self.source.shell_values);
         let working_dir = workspace.directory(&self)?;
         let name = self.source.name.clone().unwrap_or_else(|| self.default_name(&working_dir));
-        let (environment, unread_env_lines) = variables::of_deploy(&self, &name, workspace)?;
+        let local_deploy = self.with_local_env_files(&*workspace.files);
+        let (environment, unread_env_lines) =
+            variables::of_deploy(local_deploy.as_ref().unwrap_or(&self), &name, workspace)?;
 
         let mut sources = Sources::default();
         let files = self.read_stack_files(workspace, &mut sources)?;
@@ -220,7 +222,9 @@ impl StackDeploy {
         let day = self.options.day.unwrap_or_else(disk::clock::today);
         // From here on, all output masks the secret variables of this stack.
         stream::add_stack(&name, &environment, &sources);
-        let ignored_values = super::ignored_values::of_deploy(&self, workspace, &sources).into();
+        let ignored_values =
+            super::ignored_values::of_deploy(&self, local_deploy.as_ref(), workspace, &sources)
+                .into();
 
         let inputs = DeployInputs {
             needs_node_details: files
@@ -239,6 +243,7 @@ impl StackDeploy {
             given_up: unread_env_lines,
             in_editor: workspace.editor.is_some(),
             deploy: self,
+            local_deploy,
         };
         Ok(inputs.with_images())
     }

@@ -69,6 +69,8 @@ pub struct DeploySource {
     pub env_files: Vec<PathBuf>,
     /// Env files that a deploy script sources. Lines that only a shell understands are skipped.
     pub sourced_env_files: Vec<PathBuf>,
+    /// The absolute paths of the env files that the repository lacks, and whose values `method` has nevertheless.
+    pub followed_env_files: Vec<PathBuf>,
     /// On the old side of a comparison, the values that replace those of the shell.
     pub shell_values: BTreeMap<String, String>,
     /// Variables whose values only the deploy knows.

@@ -28,7 +28,6 @@ use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile}
 use swarm_plan_lint::deploy_tools::shell_file::UnexpandedValue;
 use swarm_plan_lint::deploy_tools::shell_file::misread::MisreadFile;
 use swarm_plan_lint::deploy_tools::{env_file, jinja, shell_file};
-use swarm_plan_lint::masking::mask::stream;
 
 use crate::deploy::env_placeholders::with_env_placeholders;
 use crate::deploy::working_directory::WorkingDirectory;
@@ -48,9 +47,6 @@ pub(super) fn of_deploy(
     workspace: &Workspace,
 ) -> Result<(Environment, Vec<FileGap>), InputError> {
     if deploy.options.has_only_given_variables {
-        // The shell has probably loaded the ignored files, so their values are still masked.
-        let ignored = in_files(&ignored_env_files(deploy, &*workspace.files), deploy, workspace);
-        ignored.values().for_each(|value| stream::add_loaded_value(value));
         return of_deploy(&deploy.without_discovered_variables(), stack_name, workspace);
     }
 
@@ -260,7 +256,7 @@ pub struct ChangedVariable {
 impl DeployInputs {
     /// Adds the env files that have a misread line to the sources, so that fixes can edit them.
     pub fn add_misread_files(&mut self) -> Vec<SourceId> {
-        let files = misread_files(&self.deploy, &self.environment, self.tree());
+        let files = misread_files(self.loading_deploy(), &self.environment, self.tree());
         files.into_iter().map(|it| self.sources.add(it.name, it.text)).collect()
     }
 
@@ -310,8 +306,7 @@ impl DeployInputs {
         if unknown.is_empty() {
             return Ok(());
         }
-        for path in self.deploy.all_env_files().chain(&ignored_env_files(&self.deploy, self.tree()))
-        {
+        for path in self.loading_deploy().all_env_files() {
             let parsed = shell_file::as_meant(&text(path, self.tree())?);
             for (assignment, value) in parsed.values(|_, earlier| earlier.cloned()) {
                 if has_replaced_bytes(&value) && is_used(&assignment.name) {
@@ -350,24 +345,19 @@ impl DeployInputs {
 
 impl VariableOrigins for DeployInputs {
     fn env_files(&self) -> Vec<&PathBuf> {
-        self.deploy.all_env_files().collect()
+        self.loading_deploy().all_env_files().collect()
     }
 
     /// Applies the same precedence as [`merge_variables`].
     fn env_file_locations(&self) -> BTreeMap<String, EnvFileLocation> {
-        let deploy = &self.deploy;
+        let deploy = self.loading_deploy();
         let mut locations = BTreeMap::new();
-        let ignored = ignored_env_files(deploy, self.tree());
-        for path in ignored.iter().chain(&deploy.source.sourced_env_files) {
+        for path in &deploy.source.sourced_env_files {
             locations.extend(self.assignments_in(path));
         }
         for file in &deploy.source.method.loaded_env_files.files {
             let assignments = self.assignments_in(&deploy.source.root.join(&file.path)).into_iter();
             locations.extend(assignments.filter(|(name, _)| comes_from(file, name, deploy)));
-        }
-        for path in &ignored {
-            let assignments = self.assignments_in(path).into_iter();
-            locations.extend(assignments.filter(|(name, _)| is_overridden_by(path, name, deploy)));
         }
         locations.retain(|name, _| !deploy.source.method.variables.contains_key(name));
         for path in &deploy.source.env_files {
@@ -424,20 +414,18 @@ pub fn of_process() -> Environment {
 
 /// Merges all sources of variables. A later source overrides an earlier one:
 ///
-/// 1. Env files that Git ignores, if the deploy is compared with a running swarm, or in strict mode.
-/// 2. The `sourced` files, and the other env files that the deploy script loads, unless it loads an ignored one later.
-/// 3. Values that the script or the deploy tool sets itself, as in `export TAG=1.4`.
-/// 4. Env files that the user names.
-/// 5. The user's shell.
+/// 1. The `sourced` files, and the other env files that the deploy script loads.
+/// 2. Values that the script or the deploy tool sets itself, as in `export TAG=1.4`.
+/// 3. Env files that the user names.
+/// 4. The user's shell.
 fn merge_variables(
     sourced: &[PathBuf],
     deploy: &StackDeploy,
     workspace: &Workspace,
     unread_lines: &mut Vec<FileGap>,
 ) -> Result<Environment, InputError> {
-    let git_ignored = ignored_env_files(deploy, &*workspace.files);
-    // Without env files, only sources 3 and 5 remain, and `DeployMethod::environment` adds source 3 later.
-    if sourced.is_empty() && deploy.source.env_files.is_empty() && git_ignored.is_empty() {
+    // Without env files, only sources 2 and 4 remain, and `DeployMethod::environment` adds source 2 later.
+    if sourced.is_empty() && deploy.source.env_files.is_empty() {
         return Ok(workspace.variables.clone());
     }
 
@@ -449,19 +437,10 @@ fn merge_variables(
     let workspace = &workspace;
 
     let mut reader = Reader { deploy, workspace, variables: BTreeMap::new() };
-    for path in &git_ignored {
-        reader.read(path, Some(unread_lines))?;
-    }
-    // A file that Git ignores may have secrets, so its values are masked in the output.
-    reader.variables.values().for_each(|value| stream::add_loaded_value(value));
-
     for path in sourced {
         reader.read_sourced(path, unread_lines)?;
     }
     reader.add_script_env_files(unread_lines);
-    for path in &git_ignored {
-        reader.override_earlier_files(path)?;
-    }
     reader.variables.extend(deploy.source.method.variables.clone());
     for path in &deploy.source.env_files {
         reader.read_named(path, unread_lines)?;
@@ -470,28 +449,6 @@ fn merge_variables(
     let mut variables = reader.variables;
     variables.extend(workspace.variables.iter().map(|(name, value)| (name.clone(), value.clone())));
     Ok(variables.into())
-}
-
-/// Returns the Git-ignored env files that the deploy loads, if this machine's copies are the real ones. That is assumed
-/// when comparing with a running swarm and in strict mode. Otherwise their values stay unknown.
-pub(super) fn ignored_env_files(deploy: &StackDeploy, files: &dyn Files) -> Vec<PathBuf> {
-    let is_readable = |path: &Path| {
-        text(path, files).inspect_err(|error| error.log("skipping a Git-ignored env file")).is_ok()
-    };
-    if deploy.options.reads_absent_env_files && !deploy.source.method.is_rendered_by_compose() {
-        let absent = deploy.source.method.loaded_env_files.sequence.absent_files();
-        let paths = absent.map(|it| deploy.source.root.join(&it.path));
-        return paths.filter(|it| is_readable(it)).collect();
-    }
-    if deploy.swarm.live.is_none() && !deploy.options.strict {
-        return Vec::new();
-    }
-
-    let of_compose = deploy.source.method.pipeline.iter().flat_map(|it| &it.absent_env_files);
-    let absent = of_compose
-        .chain(&deploy.source.method.absent_env_files)
-        .map(|it| deploy.source.root.join(it));
-    absent.filter(|path| files.is_ignored(path) && is_readable(path)).collect()
 }
 
 /// Returns the variables in some env files of a deploy. A file that cannot be read has been reported by now.
@@ -538,19 +495,6 @@ impl Reader<'_> {
             // The values of the script count only if the file is text.
             text(path, &*self.workspace.files)?;
         }
-        Ok(())
-    }
-
-    /// Gives the variables of an ignored file their values again, if the deploy loads it after the files that set them.
-    fn override_earlier_files(&mut self, ignored: &Path) -> Result<(), InputError> {
-        let deploy = self.deploy;
-        if !self.variables.keys().any(|name| is_overridden_by(ignored, name, deploy)) {
-            return Ok(());
-        }
-        let mut kept = self.variables.clone();
-        kept.retain(|name, _| !is_overridden_by(ignored, name, deploy));
-        self.read(ignored, Some(&mut Vec::new()))?;
-        self.variables.append(&mut kept);
         Ok(())
     }
 
@@ -756,7 +700,13 @@ impl Reader<'_> {
             return None;
         }
         let text = text(path, &*self.workspace.files).ok()?;
-        if !text.contains('\r') || !disk::is_stored_with_cr(&self.deploy.source.root, &file.path) {
+        // Git can convert the line endings of a committed file, but never sees an ignored one.
+        let source = &self.deploy.source;
+        let is_deployed_as_is = || {
+            source.followed_env_files.iter().any(|it| it == path)
+                || disk::is_stored_with_cr(&source.root, &file.path)
+        };
+        if !text.contains('\r') || !is_deployed_as_is() {
             return None;
         }
 
@@ -771,16 +721,6 @@ impl Reader<'_> {
         }
         assignments.first().map(|it| it.line)
     }
-}
-
-/// Whether a deploy loads the file at the absolute path `ignored` after the committed file that sets a `variable`.
-fn is_overridden_by(ignored: &Path, variable: &str, deploy: &StackDeploy) -> bool {
-    let loaded = &deploy.source.method.loaded_env_files;
-    let Some((committed, _)) = loaded.values.get(variable) else { return false };
-    loaded.sequence.absent_files().any(|it| {
-        deploy.source.root.join(&it.path) == ignored
-            && loaded.sequence.has_in_order(committed, &it.path)
-    })
 }
 
 /// Whether a deploy gets the value of a `variable` from this file.

@@ -27,7 +27,7 @@ fn may_be_loaded(path: &Path, stack: &Stack, context: &RuleContext) -> bool {
     let method = context.surroundings.method;
     let has_computed_exports = method.tool == Some(Tool::Docker)
         && context.surroundings.gives_other_variables()
-        && method.absent_env_files.is_empty();
-    let is_named = |root: &Path| method.absent_env_files.iter().any(|it| root.join(it) == path);
+        && method.exported_absent_files().next().is_none();
+    let is_named = |root: &Path| method.exported_absent_files().any(|it| root.join(it) == path);
     has_computed_exports || stack.unknown.files.repository.as_deref().is_some_and(is_named)
 }

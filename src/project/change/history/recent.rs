@@ -285,8 +285,7 @@ impl Iterator for RecentVersions {
 /// Makes variables unknown in commits that do not set them, if today's deploy does or might.
 fn distrust_defaults(today: &mut LoadedStack) {
     let deploy = &mut today.inputs.deploy;
-    let has_unread_env_file = !deploy.source.method.absent_env_files.is_empty()
-        || deploy.source.method.pipeline.as_ref().is_some_and(|it| !it.absent_env_files.is_empty());
+    let has_unread_env_file = deploy.source.method.absent_env_files().next().is_some();
 
     let variables = today.stack.variables.iter().filter(|it| it.is_set || has_unread_env_file);
     let mut given = deploy.source.deploy_time_variables.clone();

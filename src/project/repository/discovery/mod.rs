@@ -27,6 +27,7 @@ mod completing;
 mod env_templates;
 pub mod interpreting;
 mod label;
+mod local_env_files;
 mod neighbors;
 mod project;
 mod reading;
@@ -42,7 +43,7 @@ pub use assembling::inventory::{
     without_assumed_mark,
 };
 pub use assembling::skipped_files::SkippedFile;
-pub use base::deploy_facts::{CommandExports, DeployEvidence, DeployId, Qualifier};
+pub use base::deploy_facts::{CommandExports, DeployEvidence, DeployFacts, DeployId, Qualifier};
 pub use base::name_words::EnvironmentSet;
 pub use base::path::is_template;
 pub use base::purpose::{is_retired, is_spare, mentions_swarm};
@@ -57,6 +58,7 @@ pub use completing::overview::RepositoryOverview;
 pub use env_templates::env_files_in;
 pub use interpreting::replaced_marks::{looks_like_mark, suspected_marks};
 pub use label::{DeployEnvironment, Destination, is_in_label, label};
+pub(crate) use local_env_files::FollowedDeploy;
 pub use neighbors::{Home, NeighborCandidate, ingress_ports, related_stacks};
 pub use project::Project;
 pub use project::root_of;

@@ -314,7 +314,6 @@ impl DeployCommand {
             given: self.given.clone(),
             others: self.others,
             env_files: self.env_files.clone(),
-            absent_env_files: self.method.absent_env_files.clone(),
         }
     }
 
@@ -666,7 +665,7 @@ impl ScriptFacts {
             return None;
         }
 
-        let ExportedEnvironment { values, loaded, given, others, env_files, absent_env_files } =
+        let ExportedEnvironment { values, loaded, given, others, env_files } =
             ExportedEnvironment::of(state, place.is_document);
         method.variables = values;
         // A fresh value, such as `$(date +%s)`, is new in each deploy. The values in a document are only examples.
@@ -679,7 +678,6 @@ impl ScriptFacts {
                 exported.chain(method.fresh_values.keys()).cloned().collect();
         }
         method.loaded_env_files = loaded;
-        method.absent_env_files = absent_env_files;
         method.logins.clone_from(&self.logins);
         // Note whether a `docker stack rm` of the same stack came first. Documentation does not count for that.
         if !self.is_example {

@@ -95,9 +95,7 @@ impl UnreadDotenvs {
             .filter(is_beside_stack)
             .filter(|it| it.moment.before(deploy).is_some())
             .collect();
-        let may_load = deploy.others
-            || deploy.may_have_unknown_variables
-            || !deploy.method.absent_env_files.is_empty();
+        let may_load = deploy.others || deploy.may_have_unknown_variables;
         if writes.is_empty() || may_load || deploy.env_files.contains(&dotenv) {
             return Vec::new();
         }

@@ -841,7 +841,7 @@ impl Resolver<'_, '_> {
         let deploy = self.deploy;
         let mut facts = self.deploy_facts(&reading, evidence, steps);
 
-        let ExportedEnvironment { values, loaded, given, others, mut env_files, absent_env_files } =
+        let ExportedEnvironment { values, loaded, given, others, mut env_files } =
             self.exported(&reading);
         // `given` has the names of the variables that the deploy sets, and `others` says that there may be more.
         let given = DeployTimeVariables { names: given, others: others || reading.others };
@@ -855,7 +855,6 @@ impl Resolver<'_, '_> {
         }));
         facts.method.variables = values;
         facts.method.loaded_env_files = loaded;
-        facts.method.absent_env_files = absent_env_files;
         facts.method.lost_variables = self.lost_variables(&reading, &facts, &given);
 
         remove_repeated(&mut env_files);

@@ -22,7 +22,6 @@ pub(crate) struct ExportedEnvironment {
     /// Whether there may be more.
     pub(in crate::repository::discovery) others: bool,
     pub(in crate::repository::discovery) env_files: Vec<String>,
-    pub(in crate::repository::discovery) absent_env_files: Vec<String>,
 }
 
 /// A command that replaces the variables of a stack file before the deploy reads it.
@@ -119,7 +118,6 @@ impl ExportedEnvironment {
             given: state.given.iter().map(str::to_owned).collect(),
             others: state.others,
             env_files,
-            absent_env_files: state.absent_env_files.to_vec(),
         }
     }
 
@@ -187,8 +185,6 @@ impl ExportedEnvironment {
         self.given.extend(exported.given.iter().cloned());
         self.others |= exported.others;
         self.env_files.extend_from_slice(&exported.env_files);
-        self.absent_env_files.retain(|it| !exported.absent_env_files.contains(it));
-        self.absent_env_files.extend_from_slice(&exported.absent_env_files);
         let loaded = Arc::make_mut(&mut self.loaded);
         loaded.add_files(&exported.loaded.files);
         loaded.sequence.merge(&exported.loaded.sequence);

@@ -255,7 +255,8 @@ impl ShellInterpreter<'_, '_> {
         output: &ProgramOutput,
         usage: LoadedTextUse,
     ) -> Vec<ShellState> {
-        let is_exported = usage == LoadedTextUse::Export || state.exports_all;
+        let is_exported =
+            matches!(usage, LoadedTextUse::Export | LoadedTextUse::Unknown) || state.exports_all;
 
         // A pattern such as the `^#.*` of `grep` can look like a path, and so be among the sources. Leave those out.
         let paths = output.sources.iter().map(|it| &it.path);
@@ -354,6 +355,16 @@ impl ShellInterpreter<'_, '_> {
             return self.load(state, &output, usage);
         }
 
+        // An unknown command is taken for a line of the input, as in `while read l; do eval "$l"; done < .env`.
+        let runs_input = !state.input.sources.is_empty()
+            && words.first().is_some_and(|it| {
+                !matches!(placeholder::parts(it)[..], [StringPart::Known(_), ..] | [])
+            });
+        if runs_input {
+            let input = state.input.take();
+            return self.load(state, &input, LoadedTextUse::Unknown);
+        }
+
         if !words.iter().all(|it| placeholder::is_known(it)) {
             state.forget_literals();
         }
@@ -410,14 +421,10 @@ impl ShellState {
     /// Records that the deploy loads a file that the tree lacks. `written` has the path as the script gives it.
     fn miss_file(&mut self, written: &LoadedFile, exports_all: bool, need: FileNeed) {
         let path = self.absent_env_file(&written.path);
-        if exports_all {
-            self.others = true;
-            if self.absent_env_files.len() < MAX_ABSENT_FILES {
-                self.absent_env_files.extend(path.clone());
-            }
-        } else if is_foreign_library(&written.path, path.as_deref()) {
+        if !exports_all && is_foreign_library(&written.path, path.as_deref()) {
             return;
         }
+        self.others |= exports_all;
 
         let has_room = self.loadings.0.len() < MAX_ABSENT_FILES;
         self.loadings.push(

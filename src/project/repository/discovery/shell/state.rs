@@ -47,8 +47,6 @@ pub(crate) struct ShellState {
     pub(super) from_files: VariableTable,
     /// Whether a command that was not understood may have set or exported variables.
     pub(in crate::repository::discovery) may_have_unknown_variables: bool,
-    /// The env files that were to be read into the environment, but that the repository lacks.
-    pub(in crate::repository::discovery) absent_env_files: CopyOnWrite<Vec<String>>,
     /// The possible working directories, the most likely first.
     pub(in crate::repository::discovery) folders: CopyOnWrite<Vec<String>>,
     /// What this path has taken from long lists: its env file for `customers/$1.env`, or `NAME=shop` for a row of a `case`.

@@ -1,0 +1,126 @@
+//! Gives a deploy the env files that it loads on this machine, and that the repository lacks.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+use swarm_plan_core::source::Files;
+use swarm_plan_lint::deploy_tools::DeployMethod;
+
+use crate::deploy::options::AbsentEnvFiles;
+use crate::deploy::{StackDeploy, full_path, relativize_path, variables};
+use crate::repository::discovery::base::path::relative_to;
+use crate::repository::discovery::{DeployFacts, FollowedDeploy, StackDefinition};
+
+/// The longest chain of env files of which each loads the next.
+const MAX_CHAIN: usize = 4;
+
+impl StackDeploy {
+    /// Returns the absolute paths of the env files that the repository lacks, and that are read from this machine.
+    pub(super) fn local_env_files(&self, files: &dyn Files) -> Vec<PathBuf> {
+        let paths = self.source.method.absent_env_files().map(|it| self.source.root.join(it));
+        let readable = paths.filter(|it| self.may_read_local_file(it, files));
+        readable.chain(self.source.followed_env_files.iter().cloned()).collect()
+    }
+
+    /// Whether this machine's copy of an env file counts as the real one. That is assumed in strict mode, and in a
+    /// comparison with a swarm.
+    fn may_read_local_file(&self, path: &Path, files: &dyn Files) -> bool {
+        let is_allowed = match self.options.absent_env_files {
+            AbsentEnvFiles::Unknown if self.swarm.live.is_none() && !self.options.strict => false,
+            AbsentEnvFiles::Unknown | AbsentEnvFiles::ReadIfIgnored => files.is_ignored(path),
+            AbsentEnvFiles::Read => true,
+        };
+        is_allowed
+            && variables::text(path, files)
+                .inspect_err(|error| error.log("skipping a Git-ignored env file"))
+                .is_ok()
+    }
+
+    /// Returns this deploy with the variables that it has after loading its [`Self::local_env_files`], if it has any.
+    pub(super) fn with_local_env_files(&self, files: &(dyn Files + Sync)) -> Option<Self> {
+        if self.options.has_only_given_variables {
+            return None;
+        }
+
+        let mut added = BTreeSet::new();
+        let mut found: Option<(StackDefinition, DeployMethod)> = None;
+        for _ in 0..MAX_CHAIN {
+            let method = found.as_ref().map_or(&self.source.method, |(_, method)| method);
+            // The second search lists few files, so it can also miss a committed one that an ignored one loads.
+            let is_present = |path: &&String| {
+                self.source.overview.files.binary_search(path).is_ok()
+                    || self.may_read_local_file(&self.source.root.join(path), files)
+            };
+            let earlier_count = added.len();
+            added.extend(method.absent_env_files().filter(is_present).cloned());
+            if added.len() == earlier_count {
+                break;
+            }
+            found = self.as_followed()?.with_files(&added, files);
+        }
+        if added.is_empty() {
+            return None;
+        }
+
+        added.retain(|it| self.source.overview.files.binary_search(it).is_err());
+        let mut deploy = match found {
+            Some((stack, method)) => self.with_variables_of(stack, method),
+            None => self.clone().with_unknown_variables(),
+        };
+        deploy.own_source().followed_env_files =
+            added.iter().map(|it| self.source.root.join(it)).collect();
+        Some(deploy)
+    }
+
+    /// Describes this deploy as discovery knows it, if a command deploys it.
+    fn as_followed(&self) -> Option<FollowedDeploy<'_>> {
+        let source = &*self.source;
+        let in_repository = |path: &PathBuf| relative_to(&source.root, &full_path(path));
+        let stack = StackDefinition {
+            name: source.name.clone(),
+            files: source.id.as_ref().filter(|_| !source.exports.is_empty())?.files.clone(),
+            env_files: source.sourced_env_files.iter().map(in_repository).collect(),
+            from: source.origin.clone()?,
+            ..StackDefinition::default()
+        };
+        let facts = DeployFacts {
+            method: source.method.clone(),
+            routes: source.routes.clone(),
+            exports: source.exports.clone(),
+            ..DeployFacts::default()
+        };
+        Some(FollowedDeploy { root: &source.root, overview: &source.overview, stack, facts })
+    }
+
+    /// Takes the variables from a second search, which has found this deploy as `stack` and `method`. Its name, files and
+    /// flags stay, so that a report calls it the same with and without `--live`.
+    fn with_variables_of(&self, stack: StackDefinition, mut method: DeployMethod) -> Self {
+        let has_other_variables = match self.options.absent_env_files {
+            AbsentEnvFiles::Read => {
+                method.loaded_env_files.sequence.has_unknown_source(stack.given.others)
+            }
+            _ if self.options.strict => self.source.deploy_time_variables.others,
+            _ => stack.given.others || self.options.has_unknown_variables,
+        };
+
+        let mut deploy = self.clone();
+        let source = deploy.own_source();
+        let is_relative = source.files.first().is_some_and(|it| it.is_relative());
+        let absolute = stack.env_files.iter().map(|it| source.root.join(it));
+        source.sourced_env_files =
+            absolute.map(|it| if is_relative { relativize_path(it) } else { it }).collect();
+        source.deploy_time_variables.names.extend(stack.given.names);
+        source.deploy_time_variables.others = has_other_variables;
+
+        let own = &mut source.method;
+        own.variables.retain(|name, _| !method.loaded_env_files.values.contains_key(name));
+        own.variables.append(&mut method.variables);
+        own.variables.extend(source.listed_variables.clone());
+        own.loaded_env_files = method.loaded_env_files;
+        own.lost_variables = method.lost_variables;
+        if let Some((own, found)) = own.pipeline.as_mut().zip(method.pipeline) {
+            own.absent_env_files = found.absent_env_files;
+        }
+        deploy
+    }
+}
