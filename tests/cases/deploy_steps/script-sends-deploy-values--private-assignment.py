@@ -15,7 +15,7 @@ put("deploy.sh", f"export DB_PASSWORD={PASSWORD}\ndocker stack deploy -c stack.y
 put("stack.yml", STACK)
 commit()
 running(STACK.replace("${TAG}", "1.3"))
-run(f"{LIVE} --show steps shop", TAG=TAG, SALT=SALT).exits(0).hides(PASSWORD).hides(SALT).says("--script")
+run(f"{LIVE} --show steps shop", TAG=TAG, SALT=SALT).exits(0).hides(PASSWORD).hides(SALT)
 run(f"{LIVE} --show-secrets --script release.sh shop", TAG=TAG, SALT=SALT, DB_PASSWORD=PASSWORD).exits(0)
 script = Path("release.sh").read_text()
 expect(PASSWORD not in script and SALT not in script, f"the script has a private value:\n{script}")

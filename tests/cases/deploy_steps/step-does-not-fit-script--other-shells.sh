@@ -1,4 +1,4 @@
-# The steps also repeat the assignments of PowerShell and Make.
+# An assignment of PowerShell or Make also leaves the steps to `--script`.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -17,5 +17,5 @@ for script in Makefile deploy.ps1; do
     commit
     sed -i 's/:1\.1/:1.2/' stack.yml
     run diff HEAD --show steps
-    says 'export MODE=live && .*only store shop .*only api shop'
+    says "$script can set MODE.* --script.* 1\. deploy store 2\. deploy api"; lacks 'only store shop'
 done

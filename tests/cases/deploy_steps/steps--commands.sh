@@ -1,4 +1,4 @@
-# Each changed service is in one step, before the removal of what the deploy would prune. The steps repeat the script's values.
+# Each changed service is in one step, before the removal of what the deploy would prune. A value of the script leaves only the order.
 . "$LIB/lib.sh"
 put stack.yml <<'END'
 services:
@@ -18,7 +18,7 @@ run diff main --show steps; lacks 'deploy --prune|only api'; says 'only web .* &
 says 'only db shop \| swarm-plan watch -- docker --context live stack deploy --with-registry-auth -c - shop && .*only web shop'
 sed -i 's/web:1.1/web:${TAG}/' stack.yml
 sed -i '1i export TAG=1.1' deploy.sh
-run diff main --show steps; says 'export TAG=1.1 && swarm-plan config .*only db .*only web .* service rm shop_old\)'
+run diff main --show steps; says 'deploy.sh can set TAG.* deploy db .* deploy web .* remove shop_old'; lacks 'only db'
 run diff main shop --show steps --format json
-holds 'report["release"]["variables"] == ["export TAG=1.1"]'
+holds 'report["release"]["variables"] == []'
 holds '[(it["action"], it["services"]) for it in report["release"]["steps"]] == [("deploy", ["shop_db"]), ("deploy", ["shop_web"]), ("remove", ["shop_old"])]'
