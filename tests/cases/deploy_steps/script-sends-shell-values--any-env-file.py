@@ -67,4 +67,5 @@ for number in range(TRIALS):
         done.exits(0).expect(wanted and printed(f"{CONFIG} -c -", done.sent) == wanted, f"{trial} sends {done.sent}, not {wanted}")
     else:
         done.expect(done.code != 0, f"{trial} passes without a deploy")
+# Many of the files are broken on purpose, but a script that always refuses must not pass.
 expect(deployed >= TRIALS / 2, f"only {deployed} of {TRIALS} scripts deploy")

@@ -849,7 +849,11 @@ impl Resolver<'_, '_> {
             path: deploy.path.clone(),
             line: deploy.line,
             writes_script: deploy.method.release != ReleaseMode::AtOnce,
-            exported: given.clone(),
+            // A script that tests `$DEBUG` does not export it.
+            exported: DeployTimeVariables {
+                names: &given.names - &deploy.method.read_variables,
+                others: given.others,
+            },
             literals: values.clone(),
             loaded: Arc::clone(&loaded),
         }));
