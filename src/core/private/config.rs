@@ -1,48 +1,44 @@
-//! Decides how much of a config's text a report can show. No detector knows every format, so this errs towards hiding.
+//! Decides how much of a config's text a report can show.
+//!
+//! Its format is unknown, so a word is masked unless it is the name of a setting, a short number or a switch. The masks
+//! of a [`script`](super::script) are a second layer, which can only hide more.
 
 use std::ops::Range;
 use std::sync::LazyLock;
 
-use regex::{Match, Regex};
+use regex::{Captures, Regex};
+use rustc_hash::FxHashSet;
 
-use crate::private::addresses::AddressedLine;
-use crate::private::shape::looks_like_split_key;
+use crate::private::script::{ACCOUNT, LineSecrets, SECRET_WORD, is_comment};
 use crate::private::{MASK, looks_generated, pieces};
-use crate::secret;
+use crate::secret::{is_secret_name, may_name_password};
 
-/// A word after which a password can follow, with the endings that complete it, and with the sign of an assignment.
-pub(super) static SECRET_WORD: LazyLock<Regex> = LazyLock::new(|| {
-    let words = "pass(word|wd|phrase)?|pwd?\\b|psk|secret|key|token|auth(orization|entication)?|credential|\
-        bearer|cookie|salt|login|identified";
-    Regex::new(&format!(r#"(?i-u)({words})s?(["']?\s*[:=]\s*|\s+)?"#)).expect("a valid pattern")
+/// The switches that say nothing about a secret even after its name, as in `auth_basic off`.
+const BOOLEANS: [&str; 6] = ["true", "false", "on", "off", "yes", "no"];
+
+/// The other switches.
+const MODES: [&str; 12] = [
+    "enabled", "disabled", "always", "never", "auto", "none", "trace", "debug", "info", "warn",
+    "warning", "error",
+];
+
+/// A word ends only at these signs, so that a password with others, such as `4821-walnut`, stays in one piece.
+static WORD: LazyLock<Regex> =
+    LazyLock::new(|| Regex::new(r#"[^ \t"'`()\[\]{}<>=:,;]+"#).expect("a valid pattern"));
+
+/// A number of up to five digits, a size, a duration or a version.
+static QUANTITY: LazyLock<Regex> = LazyLock::new(|| {
+    let number = r"-?[0-9]{1,5}(\.[0-9]{1,3})?([kmgt]i?b?|b|[num]?s|sec|min|[hdwy%])?";
+    let duration = "([0-9]{1,2}[hms]){2,3}";
+    let version = r"v?[0-9]{1,4}(\.[0-9]{1,3}){1,2}";
+    Regex::new(&format!("(?i-u)^({number}|{duration}|{version})$")).expect("a valid pattern")
 });
 
-/// The start of an entry such as `ann:PASSWORD`, `*:5432:shop:ann:PASSWORD` or `"ann" "PASSWORD"`.
-static ACCOUNT: LazyLock<Regex> = LazyLock::new(|| {
-    Regex::new(r#"(?-u)^([\w.@*/-]+:[!-~]|"[\w.@-]+"\s+")"#).expect("a valid pattern")
-});
-
-/// The key of a value whose name is in another attribute, element or line.
-static VALUE_KEY: LazyLock<Regex> =
-    LazyLock::new(|| Regex::new(r#"(?i-u)\bvalue["']?\s*[:=>]\s*"#).expect("a valid pattern"));
-
-/// The start of a setting, such as `db.password =`.
-static SETTING: LazyLock<Regex> =
-    LazyLock::new(|| Regex::new(r#"(?-u)^["']?[\w.-]+["']?\s*[:=]"#).expect("a valid pattern"));
-
-/// The end of a key without a value, which can have YAML's anchors, tags and signs of a block, as `password: !vault |` does.
-static NO_VALUE: LazyLock<Regex> =
-    LazyLock::new(|| Regex::new(r"[:=]( *[&!|>][^ ]*)*$").expect("a valid pattern"));
-
-/// The start of a here-document, with the word that ends it.
-static HERE_DOCUMENT: LazyLock<Regex> =
-    LazyLock::new(|| Regex::new(r#"(?-u)<<[-~]?\s*["'\\]?(\w+)"#).expect("a valid pattern"));
-
-/// Text between spaces and quotes. The first group says what it is: a name, as in `salt=`, or the host of a URL.
-static RUN: LazyLock<Regex> = LazyLock::new(|| {
-    let name = "[a-zA-Z0-9_.-]+";
-    let pattern = format!(r#"((?:{name}=)?(?:{name}:(?://{name}(?::[0-9]+)?/)?)?)[^ \t"'`]+"#);
-    Regex::new(&pattern).expect("a valid pattern")
+/// The text of a web server that only sounds secret: `proxy_pass http://api:8000;` and `location /login {`.
+static ROUTING: LazyLock<Regex> = LazyLock::new(|| {
+    let upstream = r"(proxy|fastcgi|grpc|scgi|uwsgi)_pass +[A-Za-z0-9_./:-]+:[0-9]+/?;";
+    let location = r"^[ \t]*((location|handle|handle_path) [^{\n]*\{|<Location [^>\n]*>)";
+    Regex::new(&format!("(?m){upstream}|{location}")).expect("a valid pattern")
 });
 
 /// The parts of a name by which a file is known to list accounts.
@@ -80,238 +76,136 @@ fn is_account(line: &str) -> bool {
     ACCOUNT.is_match(line) || (is_one_word && (line.contains(':') || !line.contains('=')))
 }
 
-fn is_comment(content: &str) -> bool {
-    content.starts_with(['#', ';'])
+/// Returns each line of a config without its indentation, and with a mask for each word that might be secret.
+/// `other_version` is the text that it is compared with.
+pub fn masked_lines(text: &str, other_version: &str) -> Vec<String> {
+    let lasting_words: FxHashSet<_> = other_version.lines().flat_map(words_of).collect();
+    // This copy has the same offsets, and is only asked what sounds secret.
+    let names = ROUTING.replace_all(text, |found: &Captures| {
+        found[0].replace(|it: char| it.is_ascii_alphabetic(), "x")
+    });
+
+    let mut keys_above = KeysAbove::default();
+    let lines = text.lines().zip(names.lines()).zip(LineSecrets::of_lines(&names));
+    let masked = lines.map(|((line, names), secrets)| {
+        let is_below_secret = keys_above.sound_secret_at(names) || secrets.is_continuation;
+        let value_start =
+            secrets.value_start.into_iter().chain(secret_name_end(names.trim_start()));
+        let line = ConfigLine {
+            text: line.trim_start(),
+            secret_from: if is_below_secret { Some(0) } else { value_start.min() },
+            secrets,
+        };
+        line.masked(&lasting_words)
+    });
+    masked.collect()
 }
 
-/// How far the secret that a line names goes on below that line.
-#[derive(Clone, Copy)]
-enum OpenValue<'a> {
-    /// The next line, and those that are indented further than the key, as after `password: |`.
-    Indented { key: usize, is_first: bool },
-    /// The lines that are indented further than this key. They continue a value such as `password: two words`.
-    Folded { key: usize },
-    /// Up to the first line that does not end with a backslash.
-    Continued,
-    /// Up to the line that ends with this quote, or with the word of a here-document.
-    Until(&'a str),
-    /// Up to the line that closes this many brackets.
-    Brackets { pair: [char; 2], depth: usize },
-    /// Up to the end tag of the element with this name.
-    Element(&'a str),
-    /// Up to the next header, as after `[secrets]`.
-    Section,
-    /// The rest of a comment.
-    Comment,
+/// A line of a config, and what is known about its secrets.
+struct ConfigLine<'a> {
+    /// Without its indentation.
+    text: &'a str,
+    /// The byte from which its words follow something that sounds secret, in this line or above it.
+    secret_from: Option<usize>,
+    secrets: LineSecrets,
 }
 
-impl<'a> OpenValue<'a> {
-    /// Returns the value that a line with a secret word leaves open. `content` is that line without its `indentation`.
-    fn after(content: &'a str, indentation: usize) -> Option<Self> {
-        if is_comment(content) {
-            return lacks_value(content).then_some(Self::Comment);
-        }
+impl ConfigLine<'_> {
+    /// Masks all but its name, quantities and switches. `lasting_words` are those of the other version of the file.
+    fn masked(&self, lasting_words: &FxHashSet<&str>) -> String {
+        let words: Vec<_> = WORD.find_iter(self.text).collect();
+        let is_toggle = matches!(words[..], [_, value] if is_listed(&BOOLEANS, value.as_str()));
 
-        let code = without_comment(content);
-        if let Some(enclosed) = Self::unclosed(code) {
-            Some(enclosed)
-        } else if code.ends_with('\\') {
-            Some(Self::Continued)
-        } else if code.starts_with('[') {
-            Some(Self::Section)
-        } else if lacks_value(code) {
-            Some(Self::Indented { key: indentation, is_first: true })
-        } else {
-            let key = SETTING.find(code).filter(|it| SECRET_WORD.is_match(it.as_str()));
-            key.map(|_| Self::Folded { key: indentation })
+        let mut hidden = Vec::new();
+        for (index, word) in words.iter().enumerate() {
+            let is_before_value = index == 0 && words.len() > 1;
+            let is_name = is_before_value && self.is_name(word.range(), is_toggle, lasting_words);
+            let is_toggled = is_toggle && index == 1;
+            if !is_name && !is_toggled && !self.is_plain_value(word.range()) {
+                hidden.push(word.range());
+            }
         }
+        pieces::replaced(self.text, &hidden, |_| MASK.to_owned())
     }
 
-    /// Returns the further arguments that a directive without a `;` can have. In an INI file, they are indented below it.
-    /// The line after Apache's `AuthUserFile` is another directive, however it is indented.
-    fn after_directive(content: &'a str, indentation: usize) -> Option<Self> {
-        let code = without_comment(content);
-        let is_assignment = code.split_whitespace().nth(1).is_some_and(|it| it.starts_with('='));
-        Self::unclosed(code).or(is_assignment.then_some(Self::Folded { key: indentation }))
-    }
-
-    /// Returns the here-document, bracket, quote or element that a line opens, but does not close.
-    fn unclosed(code: &'a str) -> Option<Self> {
-        let here_document = HERE_DOCUMENT.captures(code).and_then(|it| it.get(1));
-        let brackets = [['[', ']'], ['(', ')'], ['{', '}']].into_iter().find_map(|pair| {
-            let depth = depth_after(code, pair, 0);
-            (depth > 0).then_some(Self::Brackets { pair, depth })
-        });
-        let quote =
-            ["\"\"\"", "'''", "\"", "'"].into_iter().find(|it| code.matches(it).count() % 2 == 1);
-        let element = code.strip_prefix('<').and_then(|it| it.split([' ', '>']).next());
-        let element = element.filter(|name| {
-            name.starts_with(char::is_alphabetic)
-                && !code.ends_with("/>")
-                && !has_end_tag(code, name)
-        });
-
-        here_document
-            .map(|it| Self::Until(it.as_str()))
-            .or(brackets)
-            .or(quote.map(Self::Until))
-            .or(element.map(Self::Element))
-    }
-
-    /// Whether a line belongs to the value.
-    fn contains(self, content: &str, indentation: usize) -> bool {
-        match self {
-            Self::Indented { key, is_first } => {
-                let is_item = indentation == key && content.starts_with('-');
-                is_first || indentation > key || is_item
-            }
-            Self::Folded { key } => indentation > key,
-            Self::Continued | Self::Until(_) | Self::Brackets { .. } | Self::Element(_) => true,
-            Self::Section => !content.starts_with('['),
-            Self::Comment => is_comment(content),
+    /// Whether the first `word` is the name of a setting. A password that starts a line changes with the edit, and has no
+    /// `=` after it.
+    fn is_name(
+        &self,
+        word: Range<usize>,
+        is_toggle: bool,
+        lasting_words: &FxHashSet<&str>,
+    ) -> bool {
+        let name = &self.text[word.clone()];
+        if looks_generated(name) || self.is_detected(&word) {
+            return false;
         }
+        // Below `tokens:`, a key can be a token, and below `passphrase: |`, any word is a part of the secret.
+        if self.secrets.is_continuation {
+            return is_toggle && lasting_words.contains(name);
+        }
+
+        let following = self.text[word.end..].trim_start_matches(['"', '\'', ' ', '\t']);
+        following.starts_with(['=', ':']) || lasting_words.contains(name)
     }
 
-    /// Returns what is still open after one of its lines.
-    fn rest(self, content: &'a str, indentation: usize) -> Option<Self> {
-        let code = without_comment(content);
-        match self {
-            Self::Indented { key, is_first } => {
-                // A first line that is not indented can be the next setting, with a value of its own, or a bracket.
-                let may_be_setting = indentation <= key && !content.starts_with(['-', '#', ';']);
-                let may_open = SECRET_WORD.is_match(code) || matches!(code, "{" | "[");
-                let own = Self::after(content, indentation).filter(|_| may_be_setting && may_open);
-                own.or(Some(Self::Indented { key, is_first: is_first && is_comment(content) }))
-            }
-            Self::Continued => content.trim_end().ends_with('\\').then_some(self),
-            Self::Until(closer) => {
-                (!code.trim_end_matches([',', ';']).ends_with(closer)).then_some(self)
-            }
-            Self::Brackets { pair, depth } => {
-                let depth = depth_after(code, pair, depth);
-                // A bracket in the middle of a line can be a part of a password.
-                let mut last_signs = code.chars().rev().take_while(|it| ",;)]}".contains(*it));
-                let is_closed = depth == 0 && last_signs.any(|it| it == pair[1]);
-                (!is_closed).then_some(Self::Brackets { pair, depth: depth.max(1) })
-            }
-            Self::Element(name) => (!has_end_tag(content, name)).then_some(self),
-            Self::Folded { .. } | Self::Section | Self::Comment => Some(self),
-        }
+    /// Whether a `word` is a quantity or a switch, in a place where it is no PIN or weak password.
+    fn is_plain_value(&self, word: Range<usize>) -> bool {
+        let value = &self.text[word.clone()];
+        let is_plain =
+            QUANTITY.is_match(value) || is_listed(&BOOLEANS, value) || is_listed(&MODES, value);
+        is_plain && self.secret_from.is_none_or(|it| word.end <= it) && !self.is_detected(&word)
+    }
+
+    fn is_detected(&self, word: &Range<usize>) -> bool {
+        self.secrets.detected.iter().any(|it| it.start < word.end && word.start < it.end)
     }
 }
 
-/// Returns each line of a config or a script without its indentation, and without what might be secret.
-pub fn masked_lines(text: &str) -> Vec<String> {
-    let lines: Vec<_> = text.lines().collect();
-    let mut open: Option<OpenValue> = None;
+/// Follows the keys that a line is below: the header of its section, and the lines that are indented less.
+#[derive(Default)]
+struct KeysAbove {
+    is_in_secret_section: bool,
+    /// The indentation of the outermost key that sounds secret.
+    secret_key: Option<usize>,
+}
 
-    let mut masked = Vec::new();
-    for (at, line) in lines.iter().enumerate() {
+impl KeysAbove {
+    /// Takes the next `line` of the file, and returns whether a key above it sounds secret.
+    fn sound_secret_at(&mut self, line: &str) -> bool {
         let content = line.trim_start();
         let indentation = line.len() - content.len();
-        if content.is_empty() {
-            masked.push(String::new());
-        } else if let Some(value) = open.filter(|it| it.contains(content, indentation)) {
-            open = value.rest(content, indentation);
-            masked.push(MASK.to_owned());
-        } else {
-            let around = &lines[at.saturating_sub(1)..lines.len().min(at + 2)];
-            let addressed = AddressedLine::of(content);
-            let has_secret = SECRET_WORD.is_match(without_comment(&addressed.names))
-                || secret_value_key(content, around).is_some();
-            open = OpenValue::after(content, indentation).filter(|_| has_secret);
-            if addressed.has_open_directive && !is_comment(content) {
-                open = open.or_else(|| OpenValue::after_directive(content, indentation));
+        // A comment or an empty line is no key, and ends none.
+        if !content.is_empty() && !is_comment(content) {
+            // YAML's lists need no indentation.
+            let depth = indentation + usize::from(content.starts_with('-'));
+            self.secret_key.take_if(|key| depth <= *key);
+
+            let sounds_secret = secret_name_end(content).is_some();
+            if line.starts_with('[') {
+                self.is_in_secret_section = sounds_secret;
+            } else if sounds_secret && self.secret_key.is_none() {
+                self.secret_key = Some(depth);
+                return self.is_in_secret_section;
             }
-            masked.push(masked_line(content, addressed, around));
         }
+        self.is_in_secret_section || self.secret_key.is_some()
     }
-    masked
 }
 
-/// Returns a line without a comment that follows its code.
-pub(super) fn without_comment(line: &str) -> &str {
-    line.split(" #").next().unwrap_or(line).trim_end()
+/// Returns the end of the first word of a line that sounds secret, such as `requirepass`, `pin` or `door_code`.
+fn secret_name_end(line: &str) -> Option<usize> {
+    let sounds_secret =
+        |word: &str| SECRET_WORD.is_match(word) || is_secret_name(word) || may_name_password(word);
+    WORD.find_iter(line).find(|it| sounds_secret(it.as_str())).map(|it| it.end())
 }
 
-/// Returns how many brackets are open after a line, if `depth` were open before it.
-fn depth_after(code: &str, [open, close]: [char; 2], depth: usize) -> usize {
-    (depth + code.matches(open).count()).saturating_sub(code.matches(close).count())
+fn words_of(line: &str) -> impl Iterator<Item = &str> {
+    WORD.find_iter(line).map(|it| it.as_str())
 }
 
-fn has_end_tag(line: &str, name: &str) -> bool {
-    line.contains(&format!("</{name}>"))
-}
-
-/// Whether a line can be a key whose value is still to come: it ends like one, or its last word names a secret.
-fn lacks_value(line: &str) -> bool {
-    let is_in_name = |it: char| it.is_alphanumeric() || it == '_';
-    let last_word = line.rsplit(|it| !is_in_name(it)).find(|it| !it.is_empty());
-    // A variable or the file of a secret is a value, whatever its name is.
-    let end = line.rsplit(' ').next().unwrap_or(line);
-    let is_reference = end.contains('$') || end.contains("/run/secrets/");
-    let ends_with_name = !is_reference && last_word.is_some_and(|it| SECRET_WORD.is_match(it));
-
-    !line.ends_with(';') && (NO_VALUE.is_match(line) || ends_with_name)
-}
-
-/// Finds a key such as `value:` in a line, if one of the lines `around` it names a secret.
-fn secret_value_key<'a>(line: &'a str, around: &[&str]) -> Option<Match<'a>> {
-    VALUE_KEY.find(line).filter(|_| around.iter().any(|it| SECRET_WORD.is_match(it)))
-}
-
-/// Returns the places of the text that might be generated. A key can have slashes and other signs, so one such piece
-/// hides its whole run.
-fn generated_parts(line: &str) -> Vec<Range<usize>> {
-    let is_generated = |text: &str| {
-        let mut in_base64 =
-            text.split(|it: char| !it.is_ascii_alphanumeric() && !"+/".contains(it));
-        pieces::of(text).any(looks_generated)
-            || looks_like_split_key(text)
-            || in_base64.any(looks_like_split_key)
-    };
-
-    let parts = RUN.captures_iter(line).filter_map(|found| {
-        let run = found.get(0)?;
-        let name = found.get(1)?;
-        let value = name.end()..run.end();
-        if is_generated(name.as_str()) {
-            Some(run.range())
-        } else if is_generated(&line[value.clone()]) {
-            Some(value)
-        } else {
-            is_generated(run.as_str()).then_some(run.range())
-        }
-    });
-    parts.collect()
-}
-
-/// Masks a line. `around` has it and its neighbors, which can name its value.
-fn masked_line(line: &str, addressed: AddressedLine, around: &[&str]) -> String {
-    let AddressedLine { names, secrets: mut hidden, .. } = addressed;
-    hidden.extend(generated_parts(line));
-    hidden.extend(secret::shapes(line).into_iter().chain(secret::suspects(&names)));
-    hidden.extend(password_in_url(line));
-
-    let word = SECRET_WORD.find(&names);
-    let value = secret_value_key(line, around);
-    let account = ACCOUNT.find(line).map(|it| it.end() - 1);
-    let starts = word.into_iter().chain(value).map(|it| it.end()).chain(account);
-    hidden.extend(starts.map(|start| start..line.len()).filter(|it| !it.is_empty()));
-    pieces::replaced(line, &pieces::merged(hidden), |_| MASK.to_owned())
-}
-
-/// Returns the place of all that is between a user's name and the last `@`, as in `ann:PASSWORD@tcp(db)`.
-fn password_in_url(line: &str) -> Option<Range<usize>> {
-    let end = line.rfind('@')?;
-    let user = match line[..end].find("://") {
-        Some(scheme) => scheme + "://".len(),
-        None => line[..end].rfind(char::is_whitespace).unwrap_or(0),
-    };
-    let start = user + line[user..end].find(':').map_or(0, |colon| colon + 1);
-    (start > user || line[..user].ends_with("://"))
-        .then_some(start..end)
-        .filter(|it| !it.is_empty())
+fn is_listed(list: &[&str], word: &str) -> bool {
+    list.iter().any(|it| it.eq_ignore_ascii_case(word))
 }
 
 #[cfg(test)]
@@ -319,209 +213,65 @@ mod tests {
     use super::{is_confidential, masked_lines};
 
     #[test]
-    fn passwords_are_masked_in_any_format() {
-        for text in [
-            "password = hunter2",
-            "requirepass hunter2",
-            "  \"apiKey\": \"hunter2\",",
-            "<Password>hunter2</Password>",
-            "user ann insecure-password hunter2",
-            "proxy_set_header Authorization \"Basic hunter2\";",
-            "url: postgres://ann:hunter2@db/shop",
-            "dsn = ann:hunter2@tcp(db)/shop",
-            "remote = https://hunter2@git.example.org/shop",
-            "CREATE USER ann IDENTIFIED BY 'hunter2';",
-            "db_pw=hunter2",
-            "password: >-\n  hunter2",
-            "tokens:\n- first\n- hunter2",
-            "- name: DB_PASSWORD\n  value: hunter2",
-            "<secret>\nhunter2\n</secret>",
-            "mode = my-secret-hunter2",
-            "password = \"\"\"\nfirst\nhunter2\n\"\"\"",
-            "api_keys = [\n\"first\",\n\"hunter2\",\n]",
-            "password: \"first\n  hunter2\"",
-            "[secrets]\nann = first\nbob = hunter2",
-            "<name>db.password</name>\n<value>hunter2</value>",
-            "<add value=\"hunter2\" key=\"Password\"/>",
-            "- value: hunter2\n  name: DB_PASSWORD",
-            "<add key=\"Token\"/>\n<entry key=\"password\">\nhunter2\n</entry>",
-            "# password:\n#   hunter2",
-            "realm = shop\nann:hunter2",
-            "realm = shop\n\"ann\" \"hunter2\"",
-            "proxy_pass http://ann:hunter2@api;",
-            "proxy_pass hunter2",
-            "keyfile /etc/site \\\n    hunter2",
-            "password_file = /etc/site\n    hunter2",
-            "ProxyPass / http://api/\n  SetEnv DB_PASSWORD \\\nhunter2",
-            "proxy_pass http://sso/login?next=/cb?token=hunter2;",
-            "proxy_pass http://api/?u=a#access_token=hunter2;",
-            "proxy_pass http://api/${API_TOKEN:-hunter2};",
-            "keyfile /etc/site,password=hunter2",
-            "keyfile /etc/site,password:hunter2",
-            "proxy_pass http://api/?token=${API_TOKEN}; # was hunter2",
-            "proxy_pass http://api/?token=\n  hunter2;",
-            "proxy_pass http://api/?token=\"ab&hunter2\";",
-            "proxy_pass http://api/${TOKEN:-ab; hunter2};",
-            "location ~ ^/hook/${API_TOKEN:-hunter2} {",
-            "RewriteRule ^/a?password=hunter2 /x",
-            "proxy_pass http://api/${env:API_TOKEN:hunter2};",
-            "proxy_pass http://api/bot${API_TOKEN:-ab&hunter2=};",
-            "proxy_pass http://api/?h=Authorization:hunter2;",
-            "proxy_pass http://api/?keys[a,b]=hunter2;",
-            "ssl_password_file /etc/site;\t// was hunter2;",
-            "keyfile /etc/site `ab; hunter2`;",
-            "keyfile /etc/site /hunter2",
-            "keyfile /etc/site\u{a0}hunter2",
-            "password_file = /etc/site ; rotated\n    hunter2",
-            "ProxyPass /a http://api/;v=1 \\\n    hunter2",
-            "password_file /etc/users <<END;\nhunter2\nEND",
-            "proxy_pass \"http://api/?key=ab;hunter2\";",
-            "proxy_pass http://api/?key=ab;hunter2;",
-            "forward_auth auth:9091 \"a;b\" {\nheader_up X hunter2\n}",
-            "password_file /etc/users <<END\nhunter2\nEND",
-            "keyfile /etc/site [\nhunter2\n]",
-            "keyfile /etc/site ; was {hunter2}",
-            "proxy_pass http://api:80 # hunter2",
-            "location / { proxy_pass http://api; } # hunter2",
-            "location / { proxy_pass http://hunter2:x@api; }",
-            "location / { proxy_pass http://api/tiles?zoom=3&key=hunter2; }",
-            "location /login { set $password hunter2; }",
-            "location /login {\nset $password hunter2;\n}",
-            "basic_auth /admin/* {\nann hunter2\n}",
-            "/db/password = hunter2",
-            "\"/db/password\": \"hunter2\"",
-            "login.example.org: hunter2",
-            "//registry.example.org/:_authToken=hunter2",
-            "etcdctl put /db/password hunter2",
-            "exec /usr/bin/htpasswd -b users ann hunter2",
-            "git config secret.id hunter2",
-            "consul kv put /app/api_key hunter2",
-            "exec /usr/bin/docker-login -u ann -p hunter2",
-            "curl https://auth.example.org/login -d ann:hunter2",
-            "secrets.app {\ndb hunter2\n}",
-            "[auth.local]\nann = hunter2",
-            "radius server key hunter2",
-            "sqlpackage /Action:Publish /TargetPassword:hunter2",
-            "backend = token:hunter2",
-            "return kv.put(\"/db/password\", \"hunter2\");",
-            "alias db='/opt/keycloak/bin/kcadm.sh -p hunter2'",
-            "curl -H \"Host: auth.example.org\" -u ann:hunter2 http://proxy/",
-            "etcdctl put /db/password '{\n\"ann\": \"hunter2\"\n}'",
-            "command: [\"/usr/bin/htpasswd\",\n  \"-b\", \"users\", \"ann\", \"hunter2\"]",
-            "[ -f /data/password ] ||\n  echo hunter2 > /data/password",
-            "sed -i '\n/password/ {\ns/old/hunter2/\n}' app.conf",
-            "$config['auth.db'] = 'hunter2';",
-            "define('auth.db',\n 'hunter2');",
-            "<property name=\"signingKey.dev\">\nhunter2\n</property>",
-            "xfreerdp /auth-only /p:hunter2 /v:desk",
-            "DB=$(cat /run/secrets/db_password || echo hunter2)",
-            "[ -f /data/password ] || echo hunter2 > /data/password",
-            "curl https://auth.example.org/api -u ann:hunter2",
-            "RewriteRule ^/a?password:hunter2 /x",
-            "app.secrets.db {\nann = hunter2\n}",
-            "<db.password.dev>\nhunter2\n</db.password.dev>",
-            "<entry name=\"db.password.dev\">\nhunter2\n</entry>",
-            "[env \"secrets.dev\"]\ndb = hunter2",
-            "git config app.auth.id hunter2",
-            "System.setProperty(\"signingKey.dev\", \"hunter2\")",
-            "sed -i '/DB_PASSWORD/s/old/hunter2/' /app/.env",
-            "awk '/password/ { $2 = \"hunter2\" }' app.conf",
-            "$1 ~ /DB_PASSWORD/ {\nprint $1 \"=hunter2\"\n}",
-            "if data =~ /password/\n  send \"hunter2\"",
-            "sed -i '/DB_PASSWORD/Is/old/hunter2/' /app/.env",
-            "return @api_key || 'hunter2'",
-            "respond @token \"hunter2\"",
-            "sed -i 's%__TOKEN_URL__%https://example.org/hunter2%' app.conf",
-            "keeper = base64key://hunter2",
-            "auth.providers.local {\nadmin = hunter2\n}",
-            "<entry name=\"db.password.net\">\nhunter2\n</entry>",
-            "[profile auth.users.dev]\nann = hunter2",
-            "server authentication {\nann = hunter2\n}",
-            "url = https://example.org/login;password=hunter2",
-            "cat > /etc/app/credentials <<END\nhunter2\nEND",
-            "- path: /etc/app/db_password\n  content: hunter2",
-            "- put\n- /db/password\n- hunter2",
-            "auth.users.db {\nann hunter2\n}",
-            "redir https://example.org/auth?code=hunter2",
-            "sed '/DB_PASSWORD/s%old%hunter2%' /app/.env",
-            "mysql -h auth.example.org -p'/hunter2'",
+    fn only_names_quantities_and_switches_are_shown() {
+        for (text, expected) in [
+            ("client_max_body_size 50m;", "client_max_body_size 50m;"),
+            ("  \"level\": \"DEBUG\",", "\"level\": \"DEBUG\","),
+            (
+                "limits = [5min, 1h30m, 0.5, v1.25.3, 65535]",
+                "limits = [5min, 1h30m, 0.5, v1.25.3, 65535]",
+            ),
+            ("others = 123456 10.0.0.5 48-21 1234@a", "others = *** *** *** ***"),
+            ("proxy_pass http://auth:8001;", "proxy_pass ***:***:8001;"),
+            ("location /login {\n  limit_req burst=5;\n}", "location *** {\nlimit_req ***=5;\n}"),
+            ("echo \"walnut\" > /etc/a", "echo \"***\" > ***"),
+            ("<port>80</port>", "<port>80<***>"),
+            ("walnut", "***"),
+            ("Vq7mZr41xKpe = 1", "*** = 1"),
         ] {
-            let shown = masked_lines(text).concat();
-            assert!(shown.contains("***") && !shown.contains("hunter2"), "{text}");
+            assert_eq!(masked_lines(text, text).join("\n"), expected);
         }
-        assert_eq!(masked_lines("id = Vq7mZr41xKpe # ours"), ["id = *** # ours"]);
     }
 
     #[test]
-    fn settings_stay_readable() {
-        let text = "auth:\n  ann: x\nupload_limit = 20m\nserver api:3000 weight=2;\nmail = ann@example.org\npassword = x";
-        let shown = [
-            "auth:",
-            "***",
-            "upload_limit = 20m",
-            "server api:3000 weight=2;",
-            "mail = ann@example.org",
+    fn a_new_first_word_needs_an_assignment() {
+        let shown = masked_lines("walnut ann\nlisten 80\ndepth = 2\n\"width\": 3", "listen 81");
+        assert_eq!(shown, ["*** ***", "listen 80", "depth = 2", "\"width\": 3"]);
+    }
+
+    #[test]
+    fn a_number_after_a_secret_name_is_masked() {
+        for text in [
+            "pin 482",
+            "door_code = 482",
+            "proxy_pass 482;",
+            "proxy_pass http://api:80/?sig=482;",
+            "senha:\n\n# ours\n  482",
+            "pin:\n- 1\n- 482",
+            "[pin]\nann = 482",
+            "INSERT INTO users (name, password) VALUES\n  ('ann', 482);",
+        ] {
+            assert!(!masked_lines(text, text).concat().contains("482"), "{text}");
+        }
+        for text in
+            ["pin:\n  ann: 1\nport: 482", "[pin]\na = 1\n[web]\nport = 482", "pin 1\nport 482"]
+        {
+            assert!(masked_lines(text, text).concat().contains("482"), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_secret_name_can_be_switched_off() {
+        let text = "auth_basic off;\npassword = debug\nphrase = dreams come true\nauth:\n  enabled: false\n  walnut: ann";
+        let expected = [
+            "auth_basic off;",
             "password = ***",
+            "phrase = *** *** ***",
+            "***:",
+            "enabled: false",
+            "***: ***",
         ];
-        assert_eq!(masked_lines(text), shown);
-
-        for before in ["# Enable auth", "keys = [\n\"a\",\n]", "[secrets]\na = b\n[web]"] {
-            let lines = masked_lines(&format!("{before}\nproxy_pass http://api:3000;"));
-            assert_eq!(lines[lines.len() - 1], "proxy_pass http://api:3000;", "{before}");
-        }
-    }
-
-    #[test]
-    fn a_secret_word_in_an_address_hides_nothing() {
-        for text in [
-            "location /login {\nlimit_req burst=5;\n}",
-            "location ~ ^/(login|auth)/ {\nlimit_req burst=5;\n}",
-            "location = /reset-password { return 404; }",
-            "<Location /login>\nRequire all granted\n</Location>",
-            "auth.example.org {\nreverse_proxy keycloak:8080\n}",
-            "upstream auth {\nserver keycloak:8080 weight=2;\n}",
-            "server_name login.example.org www.example.org;",
-            "rule: Host(`auth.example.org`) && PathPrefix(`/token`)",
-            "issuer = https://auth.example.org/realms/shop",
-            "location / { proxy_pass http://auth:8080/token?zoom=3; }",
-            "ssl_certificate_key /etc/tls/site.key;",
-            "rewrite ^/old /login permanent;",
-            "ProxyPass /login http://api:8000/login",
-            "rule: \"Host(`passbolt.example.org`) && PathPrefix(`/login`)\"",
-            "issuer = https://auth.${DOMAIN}/realms/shop",
-            "ProxyPassMatch ^/api/(.*)$ http://api:8080/$1",
-            "auth.example.de {\nreverse_proxy /auth/* keycloak:8080\n}",
-            "server_name example.de login.example.de www.example.de;",
-            "passbolt.example.de, www.example.de {\nencode gzip\n}",
-            "location ~ \\.(key|pem)$ {\ndeny all;\n}",
-            "location @login {\nreturn 302 /login?next=home;\n}",
-            "CustomLog /var/log/apache2/auth.log combined",
-            "sso.auth.example.io {\nencode gzip\n}",
-            "server sso keycloak:8080 check",
-            "- targets: [\"keycloak:8080\", \"api:8080\"]",
-            "export ISSUER=https://auth.example.org/realms/shop",
-            "<url>https://auth.example.org/realms/shop</url>",
-            "NAME=$(cat /etc/keycloak/name)",
-        ] {
-            assert_eq!(masked_lines(text).join("\n"), text);
-        }
-        let line = "proxy_pass http://maps/tiles?key=elm&zoom=3;";
-        assert_eq!(masked_lines(line), ["proxy_pass http://maps/tiles?key=***&zoom=3;"]);
-    }
-
-    #[test]
-    fn addresses_stay_readable_beside_a_comment_or_a_variable() {
-        let statements = "location / { auth_request /auth; proxy_pass http://api:8080; }";
-        assert_eq!(masked_lines(&format!("{statements} # api")), [format!("{statements} # ***")]);
-
-        let proxies = [
-            "ProxyPass / http://${BACKEND}:8080/",
-            "ProxyPass /static !",
-            "proxy_pass http://${GEOCODER_HOST:-geo}:8080/?page=signup&lang=en;",
-            "AuthUserFile /etc/apache2/.htpasswd",
-            "Require valid-user",
-        ];
-        assert_eq!(masked_lines(&proxies.join("\n  ")), proxies);
+        assert_eq!(masked_lines(text, text), expected);
     }
 
     #[test]

@@ -7,10 +7,10 @@
 //! What comes from an env file that Git ignores is `withheld`, even where a name would be public. `naming` prints the
 //! variable in the place of a private value.
 //!
+//! The changed lines of a `config` and of a `script` have rules of their own.
+//!
 //! The detectors in `secret` are a second layer, which can only hide more.
 
-mod addresses;
-mod arguments;
 pub mod config;
 mod hash;
 pub(crate) mod ignored_file;
@@ -18,6 +18,7 @@ mod naming;
 pub(crate) mod numbers;
 pub mod pieces;
 mod places;
+pub mod script;
 mod shape;
 #[cfg(test)]
 mod tests;

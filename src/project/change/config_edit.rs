@@ -27,12 +27,16 @@ pub struct ConfigEdit {
     pub withheld: usize,
     /// The number of those that it doesn't show, because they have invalid bytes and might be parts of a binary key.
     pub undecodable: usize,
+    /// Whether a word in one of the `lines` is masked.
+    pub has_masks: bool,
 }
 
 /// A line that a config gains or loses.
 #[derive(Clone, Debug)]
 pub struct ChangedLine {
     pub is_added: bool,
+    /// Its number in the version that has it. Starts at 1.
+    pub number: usize,
     pub text: String,
     /// Whether it is added, and a removed line differs from it only in the whitespace at its ends.
     pub is_reindented: bool,
@@ -100,7 +104,7 @@ impl ConfigVersions<'_> {
         let shown = |is_added: bool, at: usize, text: &str| {
             let is_reindented =
                 is_added && removed.get(new[at].trim()).is_some_and(|it| *it != new[at]);
-            ChangedLine { is_added, text: text.to_owned(), is_reindented }
+            ChangedLine { is_added, number: at + 1, text: text.to_owned(), is_reindented }
         };
 
         let files = self.files();
@@ -120,14 +124,19 @@ impl ConfigVersions<'_> {
             LineDetail::Masked => {
                 let committed = history::committed_lines(&self.inputs.deploy.source.root, &files);
                 let is_under_review = self.is_under_review();
-                let masked = [&old_text, &new_text].map(|it| config::masked_lines(it));
+                let masked = [
+                    config::masked_lines(&old_text, &new_text),
+                    config::masked_lines(&new_text, &old_text),
+                ];
                 for (is_added, at) in changed {
                     if has_replaced_bytes(line(is_added, at)) {
                         edit.undecodable += 1;
                     } else if (is_added && is_under_review)
                         || committed.contains(line(is_added, at))
                     {
-                        edit.lines.push(shown(is_added, at, &masked[usize::from(is_added)][at]));
+                        let text = &masked[usize::from(is_added)][at];
+                        edit.has_masks |= text != line(is_added, at).trim_start();
+                        edit.lines.push(shown(is_added, at, text));
                     } else {
                         edit.withheld += 1;
                     }

@@ -33,4 +33,4 @@ sed -i 's/site_v1/site_v2/' stack.yml
 run diff HEAD --verbose
 says 'workers 2'
 lacks 'plumtree|peartree|walnutgrove|cedargrove|damsonfield|maplemeadow|teaselpatch|thistledown|hazelcopse|quincerow'
-says 'ProxyPass /api http://api:8080/'; says '# the workers'
+says ':9000;'; lacks 'http://api|the workers'

@@ -4,7 +4,8 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::masking::mask::Mask;
 use swarm_plan_project::change::config_edit::ConfigEdit;
 
-use crate::output::diff::report::line::{EditLine, Mark};
+use crate::output::diff::report::line::{EditLine, LineKind, Mark};
+use crate::output::diff::report::rows::Row;
 
 /// The number of changed lines that are shown of one config. A generated file can have thousands.
 const MOST_LINES: usize = 200;
@@ -21,12 +22,16 @@ pub(super) fn counts(edit: &ConfigEdit) -> String {
     }
 }
 
-/// Returns the changed lines, each after the name of its file.
+/// Returns the changed lines, each after the name of its file and its number.
 pub(super) fn lines(edit: &ConfigEdit, mask: &Mask) -> Vec<EditLine> {
     let file = mask.redact(&edit.file);
     let shown = edit.lines.iter().take(MOST_LINES).map(|line| {
         let side = if line.is_added { Mark::Added } else { Mark::Removed };
-        let mut shown = EditLine::new(side, &file, &shortened(&mask.redact(&line.text)));
+        let place = format!("{file}:{}", line.number);
+        let mut shown = EditLine::new(side, &place, &shortened(&mask.redact(&line.text)));
+        if edit.has_masks {
+            shown.kind = LineKind::MaskedConfigLine;
+        }
         shown.remarks.extend(line.is_reindented.then(|| "other whitespace".to_owned()));
         shown
     });
@@ -41,6 +46,13 @@ pub(super) fn lines(edit: &ConfigEdit, mask: &Mask) -> Vec<EditLine> {
         EditLine::new(Mark::Changed, &file, &text)
     });
     shown.chain(left_out).collect()
+}
+
+/// Returns the sentence that says where to read the lines of configs, if these `rows` have masked ones.
+pub(super) fn note_about_masks(rows: &[Row]) -> Option<String> {
+    let mut edits = rows.iter().flat_map(|it| &it.edits);
+    let note = "Words in configs are masked if they might be secret. `git diff` shows the text.";
+    edits.any(|it| it.kind == LineKind::MaskedConfigLine).then(|| note.to_owned())
 }
 
 fn shortened(line: &str) -> String {

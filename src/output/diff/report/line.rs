@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use rustc_hash::FxHashSet;
 use similar::DiffTag;
-use swarm_plan_core::private::config;
+use swarm_plan_core::private::script;
 use swarm_plan_lint::masking::mask::{stream, with_short_masks};
 use swarm_plan_lint::rules::framework::edit::lines::bounded_steps;
 use swarm_plan_project::change::settings;
@@ -68,6 +68,8 @@ pub(super) enum LineKind {
     Edit,
     /// That the config or secret at this `target` has new content, because a variable in its name has a new value.
     Renewal { target: String },
+    /// That a config gains or loses a line, which is shown with masks.
+    MaskedConfigLine,
 }
 
 /// What one side of an edit contains, from the least to the most sensitive.
@@ -254,7 +256,7 @@ impl Slot<'_> {
         }
     }
 
-    /// Returns the lines that a script loses, gains or indents otherwise. They are masked like those of a config.
+    /// Returns the lines that a script loses, gains or indents otherwise. They are masked by their secret words.
     fn script(self, old: &str, new: &str) -> Vec<EditLine> {
         let [old, new] = [old, new].map(ScriptLine::all);
         let [old_code, new_code] =
@@ -396,7 +398,7 @@ fn shown_lines(script: &str) -> Vec<String> {
     if stream::shows_secrets() {
         script.lines().map(|it| it.trim().to_owned()).collect()
     } else {
-        config::masked_lines(script)
+        script::masked_lines(script)
     }
 }
 

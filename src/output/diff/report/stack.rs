@@ -29,7 +29,7 @@ use crate::output::diff::report::problems::{self, Problem};
 use crate::output::diff::report::rows::{self, Row};
 use crate::output::diff::report::subject::ObjectKind;
 use crate::output::diff::report::{
-    DeployLikelihood, EffectsIfAccepted, ReportOptions, counts, unedited,
+    DeployLikelihood, EffectsIfAccepted, ReportOptions, config_lines, counts, unedited,
 };
 use crate::output::diff::{View, leftover_objects, words};
 use crate::output::plan::{UpdateChart, left_out, lost_managers, placement_table};
@@ -192,6 +192,7 @@ impl ComparedStack {
         }
         stack.add_gaps(reviewed);
         stack.add_notes(reviewed, &mask, options.view);
+        stack.notes.extend(config_lines::note_about_masks(&stack.rows));
         stack.possible_releases =
             unedited::possible_releases(&stack.rows, &release_variables, reviewed, &mask);
         if stack.is_still_rejected() {

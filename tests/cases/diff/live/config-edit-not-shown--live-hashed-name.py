@@ -23,4 +23,4 @@ put("app.ini", "upload_limit = 20m\n")
 commit()
 
 run("diff --live --images=false shop").says("1 line added, 1 removed")
-run("diff --live --images=false shop -v").says(r"\+ app.ini: upload_limit = 20m").hides("apricot", "bilberry")
+run("diff --live --images=false shop -v").says(r"\+ app.ini:1: upload_limit = 20m").hides("apricot", "bilberry")

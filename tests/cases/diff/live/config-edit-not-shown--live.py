@@ -26,5 +26,5 @@ put("app.ini", "workers = 4\nupload_limit = 20m\nunlock = bilberry\n")
 
 run("diff --live --images=false shop").says("2 lines added, 2 removed").lacks("upload_limit")
 full = run("diff --live --images=false shop -v")
-full.says("- app.ini: upload_limit = 2m").says(r"\+ app.ini: upload_limit = 20m").says("2 lines not shown")
-full.hides("apricot", "bilberry")
+full.says("- app.ini:2: upload_limit = 2m").says(r"\+ app.ini:2: upload_limit = 20m").says("2 lines not shown")
+full.hides("apricot", "bilberry", "unlock")

@@ -9,4 +9,4 @@ configs:
 END
 printf 'ssl_certificate_key /etc/ssl/site.key;\nssl_protocols TLSv1.2;\n' > app.conf; commit
 sed -i s/1.2/1.3/ app.conf; sed -i s/_v1/_v2/ stack.yml
-run diff HEAD -v; says 'ssl_protocols TLSv1.3'
+run diff HEAD -v; says '\+ app.conf:2: ssl_protocols \*\*\*;'

@@ -12,8 +12,8 @@ printf 'depth = 1\r\nwidth = 2\r\n' > app.conf
 commit
 sed -i s/_v1/_v2/ stack.yml
 printf 'depth = 1\r\nwidth = 3\r\n' > app.conf
-run diff HEAD -v; says '- app.conf: width = 2'; lacks 'not shown|whitespace'
+run diff HEAD -v; says '- app.conf:2: width = 2'; lacks 'not shown|whitespace'
 printf 'depth = 1\r\n  width = 2\r\n' > app.conf
-run diff HEAD -v; says 'app.conf: width = 2 \(other whitespace\)'
+run diff HEAD -v; says 'app.conf:2: width = 2 \(other whitespace\)'
 seq -f 'item = %g' 1000 > app.conf
 run diff HEAD -v; says '802 lines not shown, because the edit is too long'; lacks 'item = 999'

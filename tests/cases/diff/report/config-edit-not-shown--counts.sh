@@ -12,9 +12,9 @@ configs:
 END
 commit
 printf 'workers = 4\nupload_limit = 20m\ntheme = dark\n' > app.ini
-run diff HEAD; says 'content: 2 lines added, 1 removed'; lacks 'dark|bytes'
-run diff HEAD -v; says '- app.ini: upload_limit = 2m \+ app.ini: upload_limit = 20m'; lacks workers
+run diff HEAD; says 'content: 2 lines added, 1 removed'; lacks 'theme|bytes'
+run diff HEAD -v; says '- app.ini:2: upload_limit = 2m \+ app.ini:2: upload_limit = 20m'; lacks workers
 
 sed -i s/app_v1/app_v2/ stack.yml
-run diff HEAD; says 'new content in app.ini; 2 lines added, 1 removed'; lacks dark
-run diff HEAD -v --format json; says app_v2; lacks 'dark|lines added'
+run diff HEAD; says 'new content in app.ini; 2 lines added, 1 removed'; lacks theme
+run diff HEAD -v --format json; says app_v2; lacks 'theme|lines added'

@@ -1,4 +1,4 @@
-# Paths and URLs are no generated keys, and a block of secrets ends with its bracket.
+# Paths and URLs are masked, apart from a short number, and a block of secrets ends with its bracket.
 . "$LIB/lib.sh"
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 put stack.yml <<'END'
@@ -20,5 +20,5 @@ hook = https://chat.example.org/T01/Vq7mZr41xKpe/ab
 seed=x7@Kp&2q(Zr9)/a
 END
 sed -i s/_v1/_v2/ stack.yml
-run diff HEAD -v; says '/etc/k8s/v1/api/site.d'; says '9000/api/v2/Users/me\?pageSize=20'
-says 'https://chat.example.org/\*\*\*'; says 'seed=\*\*\*'; lacks 'apricot|Vq7m|Zr9'
+run diff HEAD -v; says 'root = \*\*\*'; says 'url = [*:]*=20'; lacks 'k8s|example.org'
+says 'hook = \*\*\*'; says 'seed=\*\*\*'; lacks 'apricot|Vq7m|Zr9'

@@ -9,4 +9,4 @@ configs:
 END
 echo '*:5432:*:ann:apricot jam' > app.conf; commit
 echo '*:5432:*:ann:bilberry jam' > app.conf; sed -i s/_v1/_v2/ stack.yml
-run diff HEAD -v; says 'new content'; lacks 'apricot|bilberry'
+run diff HEAD -v; says 'new content'; lacks 'apricot|bilberry|app.conf:1'

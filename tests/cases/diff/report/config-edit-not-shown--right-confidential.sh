@@ -27,8 +27,8 @@ write() {
     echo "shade = $1" > local.ini
     echo "size = $2" > plain.ini
 }
-write apricot small
+write apricot 2m
 commit
-write bilberry large
+write bilberry 20m
 sed -i s/_v1/_v2/ stack.yml
-run diff HEAD -v --show all; says 'size = large'; lacks 'apricot|bilberry'
+run diff HEAD -v --show all; says 'size = 20m'; lacks 'apricot|bilberry|users:1|colour|flavour|shade'

@@ -16,4 +16,4 @@ secrets:
 END
 echo 'unlock = apricot' > app.conf; commit
 echo 'unlock = bilberry' > app.conf; sed -i s/_v1/_v2/ stack.yml blog.yml
-run diff HEAD -v; says 'new content in app.conf'; lacks 'apricot|bilberry'
+run diff HEAD -v; says 'new content in app.conf'; lacks 'apricot|bilberry|unlock'

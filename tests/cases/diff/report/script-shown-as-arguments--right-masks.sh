@@ -1,4 +1,4 @@
-# The changed lines of a script are masked like those of a config.
+# The changed lines of a script are masked by their secret words.
 . "$LIB/lib.sh"
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 put stack.yml <<'END'
