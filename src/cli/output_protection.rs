@@ -48,10 +48,8 @@ pub(super) fn start(arguments: &Arguments) -> Terminal {
         | CliCommand::Schema(_) => {
             return Terminal::verbatim(color);
         }
-        // In a pipe or a file their output is deployed, and stars would silently become the password.
-        CliCommand::Config(_) | CliCommand::Specs(_) if !io::stdout().is_terminal() => {
-            Terminal::verbatim(color)
-        }
+        // In a pipe or a file its output is deployed, and stars would silently become the password.
+        CliCommand::Config(_) if !io::stdout().is_terminal() => Terminal::verbatim(color),
         // These protect their own output: they replace secrets with variables or hashes, and escape text that a CI runner
         // would take for a workflow command.
         CliCommand::Export(_) | CliCommand::Snapshot(_) => Terminal::verbatim(color),

@@ -1,4 +1,4 @@
-//! Hides private values when `config` and `specs` print to a terminal, and names the variables that have no value.
+//! Hides private values in the output of `specs`, and of `config` in a terminal, and names the variables that have no value.
 
 use std::collections::BTreeSet;
 use std::io::{self, IsTerminal};
@@ -32,8 +32,8 @@ pub(super) struct PrintedStackMask {
 }
 
 impl PrintedStackMask {
-    /// Whether the output needs a mask. A pipe or a file has the real values, because its content is deployed.
-    pub(super) fn is_needed(args: &StackArgs) -> bool {
+    /// Whether the output of `config` needs a mask. A pipe or a file has the real values, because its content is deployed.
+    pub(super) fn is_needed_by_config(args: &StackArgs) -> bool {
         io::stdout().is_terminal() && !args.show_secrets
     }
 

@@ -81,14 +81,15 @@ pub(super) fn run(
         secrets: specs.secrets.iter().map(|it| (it.name.as_str(), it)).collect(),
         configs: specs.configs.iter().map(|it| (it.name.as_str(), it)).collect(),
     };
-    let text = if PrintedStackMask::is_needed(&args.stack) {
+    // Docker deploys no such JSON, so a pipe, which can lead to a CI log, gets masks too.
+    let text = if args.stack.show_secrets {
+        serde_json::to_string_pretty(&printed)
+    } else {
         let mask = PrintedStackMask::new(&inputs, &sources, &stack);
         serde_json::to_value(&printed).and_then(|mut document| {
             mask.hide_in_specs(&mut document, &specs, &ignored_configs(&inputs, &stack));
             serde_json::to_string_pretty(&document)
         })
-    } else {
-        serde_json::to_string_pretty(&printed)
     };
     writeln!(terminal.out(), "{}", text.map_err(std::io::Error::from)?)?;
     Ok(Outcome::Clean)

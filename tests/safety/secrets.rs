@@ -218,7 +218,7 @@ fn output_that_is_deployed_keeps_its_secrets() {
     let repository = committed();
     let token = "Qbcdfghj2Kmnpqrs3";
     repository.write("stack.yml", format!("{STACK}    environment: [\"A=$TOKEN\"]\n# {token}\n"));
-    for arguments in ["config", "specs", "check --fix - < stack.yml"] {
+    for arguments in ["config", "specs --show-secrets", "check --fix - < stack.yml"] {
         assert!(run_with_token(&repository, arguments, token).out.contains(token), "{arguments}");
     }
 }

@@ -68,7 +68,7 @@ pub(super) fn run(
     if !args.skip_interpolation {
         inputs.require_readable_values()?;
     }
-    let mask = PrintedStackMask::is_needed(&args.stack).then(|| {
+    let mask = PrintedStackMask::is_needed_by_config(&args.stack).then(|| {
         let mut sources = inputs.sources.clone();
         let stack = prepare(&mut sources, inputs.context()).stack;
         PrintedStackMask::new(&inputs, &sources, &stack)

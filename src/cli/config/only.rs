@@ -68,7 +68,7 @@ pub(super) fn run(
     }
 
     // Masking would change what the text deploys, so it is printed in full or not at all.
-    if PrintedStackMask::is_needed(&args.stack)
+    if PrintedStackMask::is_needed_by_config(&args.stack)
         && may_contain_secrets(&text, inputs, &sources, &whole.stack)
     {
         return Err(Error::usage(

@@ -31,8 +31,9 @@ secret, login, site = (base64.b64encode(it.encode()).decode() for it in FILES.va
 for command in ("config", "specs"):
     shown = in_terminal(command, **SHELL).exits(0).says("DOOR").says("southwest").says("9f3a6c1e0b7d4c21")
     shown.hides(KEY, "4711", "walnut", secret, login).lacks(r"\*{4}")
-    # Piped output is deployed.
+# Piped `config` is deployed, unlike `specs`.
+for command in ("config", "specs --show-secrets"):
     run(command, **SHELL).says(KEY).says("4711").says("walnut harbor")
 in_terminal("specs", **SHELL).says(site)
 in_terminal("specs --show-secrets", **SHELL).says(secret)
-run("specs", **SHELL).says(secret)
+run("specs", **SHELL).says(site).hides(KEY, "4711", "walnut", secret, login)
