@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use crate::secret::collector::LeakCollector;
 use crate::secret::dollar::is_random;
-use crate::secret::name::{NameSensitivity, each_keyword, name_sensitivity};
+use crate::secret::name::{NameSensitivity, each_keyword, is_switched, name_sensitivity};
 use crate::secret::path::is_path;
 use crate::secret::reference::is_variable_name;
 use crate::secret::text::{Context, Text};
@@ -85,7 +85,8 @@ fn suspect_value(text: &str, Range { start, end }: Range<usize>) -> Option<Range
     }
 
     // Classifying the name is the slowest check, so it comes last.
-    (name_sensitivity(name.trim_start_matches('-')) >= least_level).then_some(value)
+    let name = name.trim_start_matches('-');
+    (name_sensitivity(name) >= least_level && !is_switched(name, word)).then_some(value)
 }
 
 /// Whether the text after the name of a variable is a message, as in `:?set it}`. Docker takes whatever follows a `-` in
@@ -174,7 +175,7 @@ pub fn is_secret_name(name: &str) -> bool {
 
 /// Returns the byte ranges of credentials in the value of the variable `name`.
 pub fn in_variable(name: &str, value: &str) -> Vec<Range<usize>> {
-    if is_secret_name(name) && !is_reference(value) {
+    if is_secret_name(name) && !is_reference(value) && !is_switched(name, value) {
         return std::iter::once(0..value.len()).filter(|it| it.len() >= SHORTEST).collect();
     }
 
@@ -335,6 +336,10 @@ mod tests {
             ("secrets: [db_password, other]", ""),
             ("image: nginx:1.27", ""),
             ("DB_PASSWORD:", ""),
+            ("VERIFY_TOKEN: \"true\"", ""),
+            ("--check-password=False", ""),
+            ("DB_PASSWORD: true", "true"),
+            ("API_TOKEN: true-Kx9", "true-Kx9"),
         ] {
             let found: Vec<_> = suspects(text).into_iter().map(|it| &text[it]).collect();
             assert_eq!(found.join("|"), expected, "{text}");

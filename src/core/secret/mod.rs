@@ -68,7 +68,7 @@ pub use deployed::{in_deployed, in_deployed_words};
 pub use dollar::{HASH_PREFIXES, stray_variables};
 pub(crate) use encrypted::is_encrypted;
 pub use leak::{Leak, LeakKind, LeakSeverity, SecretCertainty};
-pub use name::may_name_password;
+pub use name::{is_switched, may_name_password};
 pub(crate) use named::may_replace_path;
 pub(crate) use placeholder::is_instruction;
 pub(crate) use programs::entrypoint_of;

@@ -226,6 +226,18 @@ pub fn may_name_password(name: &str) -> bool {
     }
 }
 
+/// Whether a `value` only turns something on or off although its `name` sounds secret, as in `VERIFY_TOKEN=false`.
+///
+/// No token or key is `true`. A person can choose that as `DB_PASSWORD`, though, so a password's name needs a verb.
+pub fn is_switched(name: &str, value: &str) -> bool {
+    const VERBS: [&str; 8] =
+        ["check", "enforce", "expire", "remember", "reset", "rotate", "validate", "verify"];
+
+    let is_boolean = ["true", "false"].iter().any(|it| value.eq_ignore_ascii_case(it));
+    let has_verb = || segments(name).iter().any(|it| VERBS.contains(&it));
+    is_boolean && (name_sensitivity(name) < NameSensitivity::Password || has_verb())
+}
+
 /// Whether a name suggests a credential, but only by some of these `ambiguous` words.
 pub(super) fn has_only_keywords(name: &str, ambiguous: &[&str]) -> bool {
     let name = segments(name);

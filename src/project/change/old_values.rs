@@ -7,7 +7,7 @@ use std::ops::Range;
 use serde_json::Value;
 use swarm_plan_core::plan::diff::Field;
 use swarm_plan_core::private::{MASK, StoredHash};
-use swarm_plan_core::secret::is_secret_name;
+use swarm_plan_core::secret::{is_secret_name, is_switched};
 use swarm_plan_core::stack::committed_value::{CommittedValue, CommittedVariable};
 use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
 use swarm_plan_lint::masking::mask::{FieldPlace, Mask, Reader};
@@ -145,8 +145,10 @@ fn explain(
     let rule = judged.hidden.private.as_ref();
     for (variable, range) in committed.variables.iter().zip(committed.ranges_in(&text)?) {
         let value = &text[range.clone()];
-        let is_public = variable.public_value.as_deref() == Some(value)
-            && !rule.is_some_and(|it| it.has_running_password(value));
+        let is_committed = variable.public_value.as_deref() == Some(value);
+        let is_switch = is_secret_name(&variable.name) && is_switched(&variable.name, value);
+        let is_public =
+            (is_committed || is_switch) && !rule.is_some_and(|it| it.has_running_password(value));
         if is_public || value.is_empty() {
             continue;
         }

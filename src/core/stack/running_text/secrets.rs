@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use crate::private::StoredHash;
-use crate::secret::is_secret_name;
+use crate::secret::{is_secret_name, is_switched};
 use crate::stack::running_text::fields::{FieldKind, TextField};
 use crate::stack::running_text::pattern::{Capture, Pattern};
 use crate::stack::running_text::written::{ObjectName, WrittenTexts, is_same_place};
@@ -113,5 +113,7 @@ fn in_place_of_secrets(today: Pattern, running: &RunningField) -> Vec<String> {
 }
 
 fn secrets_among(captures: Vec<Capture<'_>>) -> impl Iterator<Item = String> {
-    captures.into_iter().filter(|it| is_secret_name(it.variable)).map(|it| it.text.to_owned())
+    let is_secret =
+        |it: &Capture| is_secret_name(it.variable) && !is_switched(it.variable, it.text);
+    captures.into_iter().filter(is_secret).map(|it| it.text.to_owned())
 }
