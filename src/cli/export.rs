@@ -5,12 +5,14 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use swarm_plan_project::deploy::export::Exporter;
+use swarm_plan_project::deploy::{IgnoredText, Workspace};
 use swarm_plan_project::remote::engine;
 
 use crate::cli::args::GlobalArgs;
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::outcome::Outcome;
 use crate::cli::overwrite::{self, Output};
+use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::EngineArgs;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::{live, write};
@@ -61,6 +63,10 @@ pub(super) fn run(
         ));
     }
 
+    if !args.show_secrets {
+        exporter.withhold(ignored_text(global));
+    }
+
     let export = |stack| overwrite::with_checksum(&exporter.export(stack, args.show_secrets));
     let Some(directory) = &args.output else {
         // Without `--output`, `choose_stacks` returns exactly one stack.
@@ -90,6 +96,22 @@ pub(super) fn run(
         ));
     }
     Ok(Outcome::Clean)
+}
+
+/// Reads the ignored env files of the repository in the current directory. An export needs no repository, so it goes on
+/// if that cannot be read.
+fn ignored_text(global: &GlobalArgs) -> IgnoredText {
+    let deploys = match OpenProjects::new(global) {
+        Ok(projects) => projects.muted().all_in_repository(),
+        Err(error) => vec![Err(error)],
+    };
+    if deploys.iter().any(Result::is_err) {
+        terminal::complain(
+            "the export might have values of ignored env files, because some stacks of this \
+             repository cannot be read; `swarm-plan check` says why",
+        );
+    }
+    IgnoredText::of(deploys.iter().flatten(), &Workspace::disk())
 }
 
 /// Returns those of the `running` stacks that the arguments ask for. `source` names the swarm.

@@ -364,6 +364,20 @@ impl<'a> OpenProjects<'a> {
         others
     }
 
+    /// Returns all stacks of the repository that contains the current directory. Outside a repository, there are none.
+    /// A mistake in the settings gives an error in the place of each stack that it affects.
+    pub(super) fn all_in_repository(&mut self) -> Vec<Result<StackDeploy, Error>> {
+        let root = discovery::root_of(&self.current_dir, &self.disk);
+        if !is_repository(&root, &self.disk) {
+            return Vec::new();
+        }
+
+        match self.project_containing(&root, SearchDepth::Whole).map(|it| it.stacks.len()) {
+            Ok(count) => (0..count).map(|it| self.deploy_at(&root, it)).collect(),
+            Err(error) => vec![Err(error)],
+        }
+    }
+
     /// Returns the inventory of an absolute directory, and those of the stacks below it, each once.
     pub(super) fn inventories(&mut self, folder: &Path) -> Result<IndexSet<PathBuf>, Error> {
         let mut all: IndexSet<_> = self.nodes(folder)?.into_iter().collect();

@@ -20,7 +20,7 @@ use swarm_plan_lint::analysis::gaps::{GapWeight, Gaps};
 use swarm_plan_project::deploy::footprint::LoadedStack;
 use swarm_plan_project::deploy::inherited_ignores::InheritedIgnore;
 use swarm_plan_project::deploy::report::requirements;
-use swarm_plan_project::deploy::{StackDeploy, Workspace};
+use swarm_plan_project::deploy::{IgnoredText, StackDeploy, Workspace};
 use swarm_plan_project::repository::phase::Phase;
 
 use crate::cli::args::GlobalArgs;
@@ -49,7 +49,8 @@ pub(super) fn run(
     // With `--maintenance` or an option such as `--drain`, a node goes away. That affects what runs now, and not what
     // the files would deploy.
     let mut deploys = if args.live.live && (args.maintenance || args.names_nodes()) {
-        from_what_runs(&chosen, args, &mut projects, global)?
+        let ignored = IgnoredText::of(chosen.iter().chain(&others), &workspace);
+        from_what_runs(&chosen, &Arc::new(ignored), args, &mut projects, global)?
     } else {
         chosen.clone()
     };
@@ -124,9 +125,10 @@ fn choose_stacks(
 }
 
 /// Replaces the deploys of the files with the stacks as they run, which is what a node takes with it. If none
-/// of them runs, the plan can only be that of their first deploy.
+/// of them runs, the plan can only be that of their first deploy. The values of `ignored` env files stay private.
 fn from_what_runs(
     chosen: &[StackDeploy],
+    ignored: &Arc<IgnoredText>,
     args: &Arguments,
     projects: &mut OpenProjects,
     global: &GlobalArgs,
@@ -137,6 +139,7 @@ fn from_what_runs(
 
     let mut running = running_stacks::as_they_run(is_wanted, &args.live.engine, projects, global)?;
     for deploy in &mut running {
+        deploy.options.ignored_text = Some(Arc::clone(ignored));
         let Some(files) = of_files(&deploy.stack_name()) else { continue };
         // The swarm does not know the ignore comments, the settings or the inventory. Files that cannot be read have no
         // effect on what runs.

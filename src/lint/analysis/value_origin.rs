@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use indexmap::IndexSet;
-use swarm_plan_core::private::TextOrigin;
+use swarm_plan_core::private::{TextOrigin, WithheldText};
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::environment::Environment;
@@ -48,6 +48,9 @@ pub trait VariableOrigins: Sync {
 
     /// Returns the variables in the env files that the deploy reads, and that Git ignores.
     fn ignored_values(&self) -> &BTreeMap<String, String>;
+
+    /// Returns what the ignored env files of the repository withhold from a stack that is exported from the swarm.
+    fn withheld_by_repository(&self) -> Option<&WithheldText>;
 
     /// Returns the variables whose values need no proof in text of this `origin`. The shell's are never among them. Beside a
     /// swarm, neither are those of an env file that Git doesn't store.

@@ -1,11 +1,15 @@
 //! Finds the variables that a deploy takes from env files which Git ignores. No report shows their values.
 
 use std::collections::BTreeMap;
+use std::fmt;
 use std::path::{Path, PathBuf};
 
+use swarm_plan_core::private::{OutsideVariable, WithheldText, generated_pieces};
 use swarm_plan_core::source::{Files, Sources};
+use swarm_plan_lint::analysis::value_origin::VariableOrigins;
 use swarm_plan_lint::masking::mask::stream;
 
+use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{StackDeploy, Workspace, full_path, variables};
 use crate::repository::disk::Disk;
 
@@ -35,6 +39,7 @@ pub(super) fn of_deploy(
         }
         values.insert(name, value);
     }
+    hide_keys_of_shown_files(deploy, workspace);
     values
 }
 
@@ -63,13 +68,100 @@ fn values_only_here(local: &StackDeploy) -> impl Iterator<Item = (String, String
     of_env_files.chain(of_libraries.map(|(name, value)| (name.clone(), value.clone())))
 }
 
+/// Hides the generated values in the ignored files that the user has asked to print. Only their plain words are shown.
+fn hide_keys_of_shown_files(deploy: &StackDeploy, workspace: &Workspace) {
+    let mut shown = deploy.options.shown_env_files.clone();
+    shown.retain(|it| is_ignored(&full_path(it), &*workspace.files));
+
+    for value in variables::in_files(&shown, deploy, workspace).values() {
+        let keys = generated_pieces(value);
+        // Slashes can cut a key into pieces that are too short to be searched for.
+        let whole = (!keys.is_empty()).then_some(value.as_str());
+        keys.into_iter().chain(whole).for_each(stream::add_generated_piece);
+    }
+}
+
+/// The values in the ignored env files of a repository.
+///
+/// A stack that is exported from the swarm has these values without their variables, so it needs this to recognize them.
+#[derive(Default)]
+pub struct IgnoredText {
+    pub(super) withheld: WithheldText,
+    /// The variable that has each value.
+    names: BTreeMap<String, String>,
+}
+
+impl fmt::Debug for IgnoredText {
+    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
+        formatter.debug_struct("IgnoredText").finish_non_exhaustive()
+    }
+}
+
+impl IgnoredText {
+    /// Reads the ignored env files that these `deploys` load, and those of their services.
+    pub fn of<'d>(
+        deploys: impl IntoIterator<Item = &'d StackDeploy>,
+        workspace: &Workspace,
+    ) -> Self {
+        let mut text = Self::default();
+        for deploy in deploys.into_iter().filter(|it| it.is_repeatable()) {
+            // Strict mode takes this machine's copy of an ignored file for the real one.
+            let strict = deploy.without_nodes().into_strict();
+            let local = strict.with_local_env_files(&*workspace.files);
+            for (name, value) in of_deploy(&strict, local.as_ref(), workspace, &Sources::default())
+            {
+                text.add_variable(name, value);
+            }
+
+            text.withheld.add_public(&deploy.stack_name());
+            match LoadedStack::read(deploy.without_nodes(), workspace) {
+                Ok(loaded) => text.add_stack(&loaded),
+                Err(error) => error.log("the env files of a stack's services are not read"),
+            }
+        }
+        text
+    }
+
+    /// Adds what the services of a stack get from an ignored `env_file`. The text of its own files is public.
+    fn add_stack(&mut self, LoadedStack { inputs, sources, stack }: &LoadedStack) {
+        for file in &stack.files {
+            self.withheld.add_public(&sources.get(file.source).text);
+        }
+
+        let mut files = stack.env_files.clone();
+        files.retain(|it| VariableOrigins::is_ignored(inputs, &sources.get(*it).name));
+        for entry in stack.services.iter().flat_map(|it| &it.environment) {
+            if let Some(value) = entry.value.as_ref().filter(|it| files.contains(&it.span().source))
+            {
+                self.add_variable(entry.name.value.clone(), value.value.clone());
+            }
+        }
+    }
+
+    fn add_variable(&mut self, name: String, value: String) {
+        if !value.is_empty() && !self.names.contains_key(&value) {
+            let variable = OutsideVariable { name, value, places: Vec::new() };
+            self.withheld.add_ignored_variable(&variable);
+            self.names.insert(variable.value, variable.name);
+        }
+    }
+
+    /// Returns the name of a variable with this `value`.
+    pub(super) fn name_of(&self, value: &str) -> Option<&String> {
+        self.names.get(value)
+    }
+}
+
 impl StackDeploy {
     /// Whether Git ignores the file at an absolute `path`, so that a report must not show its values.
     pub(super) fn is_private_file(&self, path: &Path, tree: &dyn Files) -> bool {
-        let is_ignored_in = |files: &dyn Files| files.is_ignored(path) && !files.is_tracked(path);
-        // A commit also says that it ignores each file that it lacks, such as one that a later commit adds.
-        is_ignored_in(tree)
-            && is_ignored_in(&Disk)
+        is_ignored(path, tree)
             && !self.options.shown_env_files.iter().any(|it| full_path(it) == path)
     }
+}
+
+fn is_ignored(path: &Path, tree: &dyn Files) -> bool {
+    let is_ignored_in = |files: &dyn Files| files.is_ignored(path) && !files.is_tracked(path);
+    // A commit also says that it ignores each file that it lacks, such as one that a later commit adds.
+    is_ignored_in(tree) && is_ignored_in(&Disk)
 }

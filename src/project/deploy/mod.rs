@@ -57,6 +57,7 @@ pub(crate) mod withdrawable_assumption;
 mod working_directory;
 
 pub use error::InputError;
+pub use ignored_values::IgnoredText;
 pub use inputs::{DeployInputs, SharedFiles};
 pub use options::{AbsentEnvFiles, RunOptions};
 pub use parse_cache::ParseCache;

@@ -36,8 +36,11 @@ pub struct RunOptions {
     pub has_only_given_variables: bool,
     /// Whether an unset variable is unknown even in strict mode, because the question is about a deploy that ran elsewhere.
     pub is_deployed_elsewhere: bool,
-    /// The env files whose values are shown even if Git ignores them, because the user has asked to print them.
+    /// The env files whose values are shown even if Git ignores them, because the user has asked to print them. Generated
+    /// ones stay hidden.
     pub shown_env_files: Vec<PathBuf>,
+    /// The values of the repository's ignored env files, if the stack is exported from the swarm.
+    pub ignored_text: Option<Arc<super::IgnoredText>>,
     /// The values that `diff --was` gives to variables on the old side.
     pub earlier_values: Arc<BTreeMap<String, String>>,
     /// The day of the deploy, if it is in the past.

@@ -11,7 +11,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
-use swarm_plan_core::private::TextOrigin;
+use swarm_plan_core::private::{TextOrigin, WithheldText};
 use swarm_plan_core::source::{
     FileKind, Files, SourceId, Sources, Span, has_byte_order_mark, has_replaced_bytes,
     normalize_path,
@@ -385,6 +385,10 @@ impl VariableOrigins for DeployInputs {
 
     fn ignored_values(&self) -> &BTreeMap<String, String> {
         &self.ignored_values
+    }
+
+    fn withheld_by_repository(&self) -> Option<&WithheldText> {
+        self.deploy.options.ignored_text.as_ref().map(|it| &it.withheld)
     }
 
     fn public_variables(&self, origin: TextOrigin) -> Environment {

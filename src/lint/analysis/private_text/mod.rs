@@ -70,6 +70,11 @@ pub(super) fn find_on_swarm(
             sources,
             context,
         );
+    } else if let Some(withheld) =
+        context.variable_origins.and_then(|it| it.withheld_by_repository())
+    {
+        private.withheld = withheld.clone();
+        release::show_running_names(&mut private.withheld, running);
     }
     private.add_specs(specs);
     let passwords = private.add_running_stack(running, context.request.stack_name);

@@ -64,6 +64,18 @@ pub(super) fn show_names(
     }
 }
 
+/// Makes the names, images and served hosts of all `running` services public. A generated host can work like a key.
+pub(super) fn show_running_names(withheld: &mut WithheldText, running: &DeployedState) {
+    for service in running.services.values() {
+        withheld.add_public(&service.spec.name);
+        for (kind, name) in names_in(&service.spec) {
+            let shown =
+                pieces::of(name).filter(|it| kind != NameKind::Host || !looks_generated(it));
+            shown.for_each(|it| withheld.add_public(it));
+        }
+    }
+}
+
 /// The pieces of ignored values, by whether an image or a host may show them.
 #[derive(Default)]
 struct NameSuppliers<'a> {

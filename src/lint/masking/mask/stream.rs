@@ -180,8 +180,8 @@ pub fn add_named_value(value: &str) {
     with_state(|state| state.ignored.named.add_secret(value));
 }
 
-/// Hides a piece of a value from the shell that looks generated. Its fragments stay, because it can be the hash of a commit.
-pub(crate) fn add_generated_piece(piece: &str) {
+/// Hides a piece of a variable's value that looks generated. Its fragments stay, because it can be the hash of a commit.
+pub fn add_generated_piece(piece: &str) {
     with_state(|state| state.ignored.named.add_value(piece, false));
 }
 

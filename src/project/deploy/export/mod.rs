@@ -34,6 +34,7 @@ use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 use swarm_plan_lint::masking::escape::escape_control_chars;
 use swarm_plan_lint::masking::mask::stream;
 
+use crate::deploy::IgnoredText;
 use crate::deploy::export::objects::{DefaultAddressPool, ExportedObjects, KeyAllocator};
 use crate::deploy::export::service::ServiceWriter;
 use crate::deploy::export::variables::ExtractedVariables;
@@ -57,6 +58,8 @@ pub struct Exporter {
     notes: BTreeMap<String, Vec<String>>,
     /// The files that have the contents of configs, by the names of those. Other configs are external.
     config_files: BTreeMap<String, PathBuf>,
+    /// The values that become variables although they read as plain words.
+    ignored: Arc<IgnoredText>,
 }
 
 /// The sections of a stack file before they are printed.
@@ -82,6 +85,7 @@ impl Exporter {
         Self {
             notes: notes.collect(),
             config_files: BTreeMap::new(),
+            ignored: Arc::default(),
             running,
             pool: DefaultAddressPool::from_info(&snapshot.info),
             release: version.and_then(Release::of_version).unwrap_or_default(),
@@ -100,7 +104,13 @@ impl Exporter {
             release: Release::default(),
             notes: BTreeMap::new(),
             config_files,
+            ignored: Arc::default(),
         }
+    }
+
+    /// Keeps the values of `ignored` env files out of the exports, which are meant to be committed.
+    pub fn withhold(&mut self, ignored: IgnoredText) {
+        self.ignored = Arc::new(ignored);
     }
 
     /// Makes the exports describe the version that most tasks run, where an update is unfinished. Returns
@@ -135,7 +145,11 @@ impl Exporter {
         let mut variables = if show_secrets {
             ExtractedVariables::disabled()
         } else {
-            ExtractedVariables::new(&services, Arc::clone(&self.running.pieces))
+            ExtractedVariables::new(
+                &services,
+                Arc::clone(&self.running.pieces),
+                Arc::clone(&self.ignored),
+            )
         };
         let mut draft = self.draft(stack, &services, &mut variables);
         // The first draft finds passwords by their context, as in `DB_PASSWORD=…`. The same text can also appear
@@ -192,7 +206,9 @@ impl Exporter {
         for spec in prefixed.into_iter().chain(others) {
             let key = keys.allocate(namespace.strip(&spec.name));
             variables.set_service(&key);
-            let item = ServiceWriter { key: &key, spec, objects: &mut objects, variables }.write();
+            let mut item =
+                ServiceWriter { key: &key, spec, objects: &mut objects, variables }.write();
+            variables.replace_in_typed_fields(&mut item);
             written.insert(spec.name.clone(), (key, item));
         }
         Draft { services: written, objects: objects.into_sections() }

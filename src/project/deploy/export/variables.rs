@@ -12,6 +12,7 @@ use swarm_plan_core::swarm::spec::{Map, ServiceSpec};
 use swarm_plan_core::yaml::emit::Item;
 use swarm_plan_lint::masking::mask::stream;
 
+use crate::deploy::IgnoredText;
 use crate::deploy::export::value::{self, escape};
 
 /// Variables that a shell usually sets. A deploy would silently use their values.
@@ -20,10 +21,24 @@ const SHELL_VARIABLES: [&str; 6] = ["HOME", "OLDPWD", "PATH", "PWD", "SHELL", "U
 /// A shorter password can be part of another value by chance. In bytes.
 const MIN_SEARCHED: usize = 8;
 
+/// The keys of a service that have no free text, but that an env file often supplies, as in `${DATA}:/data`.
+const TYPED_KEYS: [&str; 9] = [
+    "image",
+    "user",
+    "working_dir",
+    "hostname",
+    "volumes",
+    "extra_hosts",
+    "dns",
+    "dns_search",
+    "placement",
+];
+
 /// The variables of one stack file. Equal passwords share a variable, and different ones never do.
 pub(super) struct ExtractedVariables {
     /// `None` if all values stay in the file.
     private: Option<PrivateText>,
+    ignored: Arc<IgnoredText>,
     /// The name of each password's variable.
     names: BTreeMap<String, String>,
     /// The values that the detectors have found, or that look generated. Only their names suggest that the others are secret.
@@ -39,7 +54,11 @@ pub(super) struct ExtractedVariables {
 }
 
 impl ExtractedVariables {
-    pub(super) fn new(services: &[&ServiceSpec], swarm: Arc<SwarmPieces>) -> Self {
+    pub(super) fn new(
+        services: &[&ServiceSpec],
+        swarm: Arc<SwarmPieces>,
+        ignored: Arc<IgnoredText>,
+    ) -> Self {
         // An entry without a value would take the value of a variable with its name.
         let entries = services.iter().flat_map(|it| &it.task_template.container_spec.env);
         let bare = entries.map(String::as_str).filter(|it| !it.contains('='));
@@ -47,7 +66,7 @@ impl ExtractedVariables {
         let names =
             services.iter().flat_map(|it| [&it.name, &it.task_template.container_spec.image]);
         let private = Some(PrivateText::new(TextOrigin::Swarm, swarm));
-        Self { private, taken, public_names: names.cloned().collect(), ..Self::disabled() }
+        Self { private, ignored, taken, public_names: names.cloned().collect(), ..Self::disabled() }
     }
 
     /// Leaves all passwords in the file.
@@ -56,6 +75,7 @@ impl ExtractedVariables {
         let taken = BTreeSet::new();
         Self {
             private: None,
+            ignored: Arc::default(),
             names,
             detected: BTreeSet::new(),
             taken,
@@ -159,6 +179,40 @@ impl ExtractedVariables {
         value::command(words.collect())
     }
 
+    /// Replaces the values of ignored env files in the image, the mounts and similar keys of a written `service`.
+    pub(super) fn replace_in_typed_fields(&mut self, service: &mut Item) {
+        let Item::Map(entries) = service else { return };
+        for (key, item) in entries {
+            if key == "deploy" {
+                self.replace_in_typed_fields(item);
+            } else if TYPED_KEYS.contains(&key.as_str()) {
+                self.replace_ignored(key, item);
+            }
+        }
+    }
+
+    /// Replaces such values in each string of the `item` under a `key`. It has no variables yet.
+    fn replace_ignored(&mut self, key: &str, item: &mut Item) {
+        match item {
+            Item::Text(escaped) => {
+                let text = escaped.replace("$$", "$");
+                if !self.ignored_parts(&text).is_empty() {
+                    *escaped = self.replace(key, &text, Vec::new(), None, &[]);
+                }
+            }
+            Item::List(items) => items.iter_mut().for_each(|it| self.replace_ignored(key, it)),
+            Item::Map(entries) => {
+                entries.iter_mut().for_each(|(_, it)| self.replace_ignored(key, it))
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns the byte ranges of what ignored env files have supplied to a text.
+    fn ignored_parts(&self, text: &str) -> Vec<Range<usize>> {
+        pieces::merged(self.ignored.withheld.in_document(text))
+    }
+
     fn private_parts(&self, text: &str) -> Vec<Range<usize>> {
         let private = self.private.as_ref().map(|it| it.private_pieces(text));
         pieces::joined(text, private.unwrap_or_default())
@@ -190,7 +244,7 @@ impl ExtractedVariables {
         ranges.retain(|range| !range.is_empty() && value.get(range.clone()).is_some());
         self.detected.extend(ranges.iter().chain(private).map(|it| value[it.clone()].to_owned()));
         ranges.extend(guess.filter(|it| !it.is_empty()));
-        let all = pieces::merged([&ranges[..], private].concat());
+        let all = pieces::merged([&ranges[..], private, &self.ignored_parts(value)].concat());
 
         let mut text = String::new();
         let mut copied_up_to = 0;
@@ -206,6 +260,9 @@ impl ExtractedVariables {
                 // Only a part is: `DB_URL: postgres://user:${DB_URL_PASSWORD:?}@db`.
                 _ => format!("{name}_{suffix}"),
             };
+            // With the name that the ignored file uses, the export deploys with that file.
+            let own_name = self.ignored.name_of(&value[range.clone()]).cloned();
+            let suggested_name = own_name.unwrap_or(suggested_name);
             let variable = self.variable(&suggested_name, &value[range.clone()]);
             text.extend([&escape(&value[copied_up_to..range.start]), "${", &variable, ":?}"]);
             copied_up_to = range.end;
