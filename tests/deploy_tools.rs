@@ -357,9 +357,9 @@ fn the_projects_for_convert_agree_with_real_compose() {
         let files: Vec<_> = files.filter(|it| folder.file(it).exists()).collect();
         let config = format!("compose -f {} config | {filter}", files.join(" -f "));
         folder.write("deploy.sh", format!("docker {config} | docker stack deploy -c - shop\n"));
-        let ours = folder.run("specs");
+        let ours = folder.run("specs --show-secrets");
         run(&format!("docker-{config} > real.txt && docker stack config -c real.txt"));
-        let real = folder.run("specs -c real.txt -s shop");
+        let real = folder.run("specs -c real.txt -s shop --show-secrets");
         assert_eq!((ours.code, real.code), (0, 0), "{}: {ours:?} {real:?}", project.display());
         assert_eq!(ours.out, real.out, "{}", project.display());
     }
@@ -467,7 +467,7 @@ fn difference_from_compose(stack: &Value) -> Option<String> {
         let mut command = Command::new("sh");
         command.args(["-c", script]).current_dir(folder.path()).output().unwrap().status.success()
     };
-    let ours = folder.run("specs");
+    let ours = folder.run("specs --show-secrets");
     if !succeeds("docker-compose -p shop config > printed.txt") {
         // The checks that only Compose makes are not modeled.
         let is_missed = ours.code == 0 && !succeeds("docker stack config -c compose.yaml");
@@ -476,7 +476,7 @@ fn difference_from_compose(stack: &Value) -> Option<String> {
     if !succeeds(&format!("{FILTER} < printed.txt > real.txt && docker stack config -c real.txt")) {
         return (ours.code == 0).then(|| "Docker refuses the output".to_owned());
     }
-    let real = folder.run("specs -c real.txt -s shop");
+    let real = folder.run("specs -c real.txt -s shop --show-secrets");
     let differs = ours.code != real.code || (real.code == 0 && ours.out != real.out);
     let changed = ours.out.lines().zip(real.out.lines()).find(|(ours, real)| ours != real);
     differs.then(|| format!("{changed:?} {} {}", ours.err, real.err))

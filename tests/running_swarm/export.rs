@@ -192,7 +192,8 @@ fn values_that_a_log_would_obey_stay_exact() {
         |it: &str| it.contains("##[") || it.contains("##vso[") || it.trim().starts_with("::");
     assert!(!text.lines().any(is_command), "{text}");
     manager.folder.write("out.yml", &text);
-    let specs = |file: &str| manager.folder.run(&format!("specs -s shop -c {file}")).out;
+    let specs =
+        |file: &str| manager.folder.run(&format!("specs -s shop -c {file} --show-secrets")).out;
     assert_eq!(specs("out.yml"), specs("stack.yml"));
 }
 

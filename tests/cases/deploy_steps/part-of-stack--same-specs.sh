@@ -15,9 +15,9 @@ configs: {site: {file: ./site.conf}}
 END
 echo 'PRICE=a$b' > deploy/api.env
 echo 'listen 80' > deploy/site.conf
-TAG=1 run specs -c deploy/stack.yml shop; echo "$stdout" > whole.json
+TAG=1 run specs -c deploy/stack.yml shop --show-secrets; echo "$stdout" > whole.json
 TAG=1 run config -c deploy/stack.yml shop --only api; exits 0; echo "$stdout" > part.txt
-run specs -c - shop < part.txt
+run specs -c - shop --show-secrets < part.txt
 holds 'report["services"] == {"api": json.load(open("whole.json"))["services"]["api"]}'
 holds 'report["configs"] == json.load(open("whole.json"))["configs"]'
 TAG=1 attempt config -c deploy/stack.yml shop --only apii; exits 2; says 'did you mean `api`'

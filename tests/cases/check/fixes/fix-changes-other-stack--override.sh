@@ -18,8 +18,8 @@ services:
       disable: true
 END
 commit
-run specs -c stack.yml -s shop; exits 0; before=$stdout
+run specs -c stack.yml -s shop --show-secrets; exits 0; before=$stdout
 run check; says healthcheck-misread
 run check --fix
-run specs -c stack.yml -s shop; exits 0
+run specs -c stack.yml -s shop --show-secrets; exits 0
 [ "$stdout" = "$before" ] || fail '--fix changed what a working stack deploys'

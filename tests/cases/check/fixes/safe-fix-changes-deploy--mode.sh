@@ -11,8 +11,8 @@ secrets:
   token: {external: true}
 END
 commit
-run specs -c stack.yml -s shop; exits 0; before=$stdout
+run specs -c stack.yml -s shop --show-secrets; exits 0; before=$stdout
 run check; says file-mode-decimal
 run check --fix
-run specs -c stack.yml -s shop; exits 0
+run specs -c stack.yml -s shop --show-secrets; exits 0
 [ "$stdout" = "$before" ] || fail '--fix changed what a working stack deploys'
