@@ -22,6 +22,7 @@ use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::outcome::DeployFindings;
 use crate::analysis::private_text::variables::{PrivateInputs, located, used_variables};
+use crate::analysis::value_origin::VariableOrigins;
 use crate::analysis::vocabulary::VOCABULARY;
 use crate::analysis::{DeployContext, PreparedDeploy, running_values};
 use crate::behavior::calls::ServiceCalls;
@@ -71,7 +72,7 @@ pub(super) fn find_on_swarm(
             context,
         );
     } else if let Some(withheld) =
-        context.variable_origins.and_then(|it| it.withheld_by_repository())
+        context.variable_origins.and_then(VariableOrigins::withheld_by_repository)
     {
         private.withheld = withheld.clone();
         release::show_running_names(&mut private.withheld, running);
