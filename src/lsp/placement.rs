@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::cluster::inventory;
 use swarm_plan_core::plan::{Plan, Update};
 use swarm_plan_core::plural::comma_list_at_most;
@@ -13,7 +14,7 @@ use swarm_plan_lint::analysis::requests::InboundRoutes;
 use swarm_plan_lint::analysis::{JudgmentScope, PlanRequest, RulesToRun, judge, prepare};
 
 use crate::lsp::check::CheckSnapshot;
-use crate::review::forecast::{downtime_of, rounded_duration};
+use crate::review::forecast::downtime_of;
 
 /// The placement of one service's tasks.
 #[derive(Clone, Debug)]
@@ -124,7 +125,7 @@ fn describe_update(update: &Update, lost: Option<String>) -> String {
         Some(done) if !update.never_ends() => {
             let effect =
                 lost.unwrap_or_else(|| format!("at least {} running", update.course.min_running));
-            format!("an update will take about {}, {effect}", rounded_duration(done))
+            format!("an update will take about {}, {effect}", format_duration(done))
         }
         _ => "update cannot finish".to_owned(),
     }

@@ -25,7 +25,6 @@ mod links;
 mod markdown;
 #[cfg(feature = "miette")]
 pub mod miette;
-mod paragraph;
 mod plan;
 mod ports;
 mod sarif;

@@ -49,6 +49,13 @@ const THREE_NODES = "nodes: {m1: {role: manager}, w1: {}, w2: {}}\n";
 /** Returns a service that can only run on the nodes whose names fit a `condition`, such as `== w1`. */
 const placed = (condition, image = "app:1") => ({ image, deploy: { placement: { constraints: [`node.hostname ${condition}`] } } });
 const pageOf = (services, args = "") => plan(folderWith({ "nodes.yml": THREE_NODES, "stack.yml": { services }, args }), "html");
+/** Returns the page of several `stacks`, each with its services. */
+function pageOfStacks(stacks) {
+  const files = Object.entries(stacks).map(([name, services]) => [`${name}.yml`, { services }]);
+  const script = Object.keys(stacks).map((it) => `docker stack deploy -c ${it}.yml ${it}\n`).join("");
+  const cwd = folderWith({ "nodes.yml": THREE_NODES, "deploy.sh": script, ...Object.fromEntries(files) });
+  return spawnSync(program, ["plan", "--format", "html"], { cwd, encoding: "utf8" }).stdout;
+}
 const rowsOfServices = (page) => page.locator("#services tr").evaluateAll((them) => them.map((row) => [...row.cells].map((it) => it.textContent.trim())));
 
 /** Returns the HTML diff of a directory with `old.yml` and `new.yml`, or with `args`. */
@@ -247,7 +254,7 @@ const tests = {
       const chips = await page.locator(".nodes .task:not(.came)").allInnerTexts();
       const shown = chips.map((it) => Number((it.match(/×(\d+)$/) || [0, 1])[1])).reduce((sum, it) => sum + it, 0);
       assert.equal(shown, facts.placement.filter((it) => it.message === null && it.node !== null).length, story);
-      assert.equal(await page.locator("#services tbody tr").count(), facts.services.filter((it) => it.key !== null).length, story);
+      assert.equal(await page.locator("#services tbody tr:not(.group)").count(), facts.services.filter((it) => it.key !== null).length, story);
       const paper = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
       const light = await paper();
       await page.emulateMedia({ colorScheme: "dark" });
@@ -1097,6 +1104,42 @@ const tests = {
       assert.equal(await notice.count(), 0, hash);
       await done();
     }
+  },
+
+  async "a link to a rejected stack says why it has no plan"() {
+    const text = pageOfStacks({ shop: { web: { image: "web:1" } }, wiki: { web: { image: "wiki:1" } }, blog: { web: { image: "blog:1", cpus: 2 } } });
+    for (const [hash, expected] of [["#stack=blog", /^Docker rejects the stack blog, so it has no plan/], ["#update=blog_web", /because Docker rejects the stack blog\.$/], ["#stack=gone", /^This plan has no stack gone/]]) {
+      const { page, done } = await open("rejected-link", text, {}, hash);
+      assert.match(await page.locator("#unknown-link").innerText(), expected);
+      await done();
+    }
+  },
+
+  async "the table of services groups by stack"() {
+    const text = pageOfStacks({ shop: { api: { image: "api:1" }, web: { image: "web:1" } }, wiki: { web: { image: "wiki:1" } } });
+    const grouped = ["service", "shop", "api", "web", "wiki", "web"];
+    for (const [hash, expected] of [["", grouped], ["#without=w1", grouped], ["#stack=wiki", ["service", "wiki_web"]]]) {
+      const { page, done } = await open("grouped", text, {}, hash);
+      assert.deepEqual((await rowsOfServices(page)).map(([name]) => name), expected, hash);
+      await done();
+    }
+  },
+
+  async "the timelines agree with the table of services"() {
+    const update_config = { delay: "25s", monitor: "40s" };
+    const { page, done } = await open("agreeing", pageOf({ db: { image: "db:1" }, web: { image: "web:1", deploy: { replicas: 3, update_config } } }));
+    await openAll(page);
+    const [table, db, web] = await Promise.all(["#services", '[data-update="shop_db"]', '[data-update="shop_web"]'].map((it) => page.locator(it).innerText()));
+    const [, minutes, seconds] = web.match(/takes about (\d+)m(\d+)s/);
+    assert.ok(table.includes(`${minutes}m${seconds}s`), table);
+    assert.match(web, /Swarm waits 25s after each task\. A new task must keep running for 40s.* The duration includes the last \w+, in which Swarm only waits/);
+    assert.match(db, /The duration includes the last 5s/);
+
+    const [outage, length] = table.match(/down for (\d+)s/);
+    assert.ok(db.includes(outage), db);
+    const [, from, until] = await page.locator("#together .lane").first().locator("i").evaluateAll((them) => them.map((it) => parseFloat(it.style.left)));
+    assert.equal(Math.round(((until - from) / 100) * (60 * minutes + Number(seconds))), Number(length));
+    await done();
   },
 
   async "a clicked node doesn't move, and its result is in view"() {

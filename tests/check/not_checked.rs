@@ -36,7 +36,7 @@ fn the_hook_says_nothing_about_usual_gaps() {
 }
 
 #[test]
-fn unread_files_are_kept_apart_from_the_limits() {
+fn unread_files_are_named_and_the_limits_are_counted() {
     let variables: String =
         (0..50).map(|it| format!("      V{it}: ${{A_VARIABLE_WITH_A_LONG_NAME_{it}}}\n")).collect();
     let stack = format!("{PLAIN}    environment:\n{variables}{WITH_SECRET}");
@@ -48,14 +48,12 @@ fn unread_files_are_kept_apart_from_the_limits() {
     ]);
     let report = folder.run("check").out;
     let expected = [
-        "Not checked:",
-        "  - the skipped file live.yml (an override file, but no deploy command shows its base file)",
-        "  - your swarm's external secrets (use --live)",
-        "  - 50 variables (--env-file)",
+        "Not checked: the skipped file live.yml (an override file, but no deploy command shows its base file) \
+         and 51 more inputs (use -v).",
         "If you deploy live.yml, run `swarm-plan add -c stack.yml -c live.yml NAME`.",
         "✓ no problems found in stack.yml",
     ];
-    assert_eq!(report.lines().collect::<Vec<_>>(), expected);
+    assert_eq!(report.replace("\n  ", " ").lines().collect::<Vec<_>>(), expected);
 
     let report = folder.run("check --show all").out;
     for name in ["live.yml", "secret key", "A_VARIABLE_WITH_A_LONG_NAME_49", "examples/compose.yml"]

@@ -180,7 +180,7 @@ impl<'a> Comparer<'a> {
         let shown = concerned.map(|it| ReleaseVariable {
             name: shown_mark(&it.name),
             service: stand_ins.service(&it.service).to_owned(),
-            fresh: it.fresh,
+            ..it
         });
         shown.collect()
     }

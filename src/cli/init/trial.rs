@@ -126,5 +126,5 @@ fn normalized(method: &DeployMethod) -> DeployMethod {
         resolve_image: resolve_image.filter(|it| *it != ResolveImage::Always),
     };
     let swarm = method.swarm.clone().filter(|it| **it != *SwarmSelection::DEFAULT);
-    DeployMethod { tool: Some(method.tool()), flags, swarm, ..method.clone() }
+    DeployMethod { tool: Some(method.tool()), flags, swarm, unwatched_in: None, ..method.clone() }
 }

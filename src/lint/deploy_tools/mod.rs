@@ -197,6 +197,8 @@ pub struct DeployMethod {
     pub interpolates_twice: bool,
     /// Whether the deploy has `--detach=false`.
     pub waits_for_tasks: bool,
+    /// The pipeline in which a job ends with the deploy, and so does not check its result.
+    pub unwatched_in: Option<String>,
     pub release: ReleaseMode,
     /// The values with which the stack file is rendered as a Go template.
     pub values_file: Option<String>,
@@ -323,6 +325,7 @@ impl DeployMethod {
 
         // What either command does counts: waiting for the tasks, creating objects, and loading env files.
         self.waits_for_tasks |= other.waits_for_tasks;
+        self.unwatched_in = self.unwatched_in.take().or(other.unwatched_in.take());
         if self.release != other.release {
             self.release = ReleaseMode::AtOnce;
         }

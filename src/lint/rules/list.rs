@@ -290,6 +290,7 @@ pub static BUILT_IN: &[Rule] = &[
     entry!(rollout::restart_max_attempts),
     entry!(rollout::restart_none_long_running),
     entry!(rollout::rollback_config_missing),
+    entry!(rollout::rollback_unnoticed),
     entry!(security::route_loses_protection),
     entry!(network::route_removed),
     entry!(security::routed_without_login),

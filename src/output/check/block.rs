@@ -1,7 +1,7 @@
 //! Converts a finding of `check` to the layout that all commands share.
 
 use swarm_plan_core::source::Span;
-use swarm_plan_lint::analysis::verdict::FailureReason;
+use swarm_plan_lint::analysis::verdict::{Effect, FailureReason, ProblemAssessment};
 use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::{Finding, Note, NoteRole};
@@ -52,9 +52,9 @@ impl ListedFinding<'_> {
                             .push(IgnoreHint { location, name: finding.name_in_comment() });
                     }
                 }
-                NoteRole::Background if is_doubted_rejection => {}
-                NoteRole::Background => block.notes.push(text.into_owned()),
-                NoteRole::DockerError if !report.options.shows_all => {}
+                NoteRole::Background | NoteRole::Detail if is_doubted_rejection => {}
+                NoteRole::DockerError | NoteRole::Detail if !report.options.shows_all => {}
+                NoteRole::Background | NoteRole::Detail => block.notes.push(text.into_owned()),
                 NoteRole::Inventory => block.inventory = finding.inventory_note().cloned(),
                 NoteRole::RejectedIfDeployed if has_one_note => {
                     block.pinned_notes.push(REJECTED_IN_CI.to_owned());
@@ -92,6 +92,11 @@ impl ListedFinding<'_> {
     /// Returns the keys that lead to a `span` of the finding. This reads the whole file.
     pub(in crate::output) fn keys_at(self, span: Span) -> Vec<String> {
         Outlines::of(&self.stack.masked()).keys(span)
+    }
+
+    /// Whether Docker will reject the stack because of it.
+    pub(in crate::output) fn is_rejection(self) -> bool {
+        ProblemAssessment::of_listed(self.unmasked()).effect() == Effect::Rejects
     }
 
     /// Whether Docker rejects the files as they are, but the deploy might pass it something else.

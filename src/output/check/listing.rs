@@ -146,7 +146,8 @@ impl<'a> Listing<'a> {
 ///
 /// A report on all findings of the selected stacks, down to warnings, is an overview. It prints `MAX_BLOCKS` groups,
 /// and beyond that the first error of each topic. Any other report only limits the groups of each topic and severity.
-/// Neither leaves out an error while it prints a warning.
+/// Neither leaves out an error while it prints a warning, and neither leaves out a reason for which Docker rejects a
+/// stack.
 fn split_shown_from_counted<'a>(
     groups: Vec<FindingGroup<'a>>,
     report: &CheckReport,
@@ -160,9 +161,10 @@ fn split_shown_from_counted<'a>(
     // Among the groups of one severity, each topic gets a block before any gets its second.
     let mut counts: FxHashMap<_, usize> = FxHashMap::default();
     let mut priorities = Vec::new();
-    for (index, (first, _)) in groups.iter().enumerate() {
+    for (index, (first, rest)) in groups.iter().enumerate() {
         let count = counts.entry((topic(*first), first.severity)).or_default();
-        priorities.push((Reverse(first.severity), *count, index));
+        let rejects = once(first).chain(rest).any(|it| it.is_rejection());
+        priorities.push((Reverse((rejects, first.severity)), *count, index));
         *count += 1;
     }
     priorities.sort_unstable();
@@ -171,9 +173,12 @@ fn split_shown_from_counted<'a>(
     let most_blocks = most_blocks(&groups);
     let has_warning = groups.iter().any(|(first, _)| first.severity == Severity::Warning);
     let mut is_shown = vec![false; groups.len()];
-    for (rank, (Reverse(severity), earlier_of_topic, index)) in priorities.into_iter().enumerate() {
+    for (rank, priority) in priorities.into_iter().enumerate() {
+        let (Reverse((rejects, severity)), earlier_of_topic, index) = priority;
         let is_error = severity == Severity::Error;
-        is_shown[index] = if is_overview {
+        is_shown[index] = if rejects {
+            true
+        } else if is_overview {
             rank < most_blocks || (is_error && earlier_of_topic == 0)
         } else {
             earlier_of_topic < MAX_BLOCKS_OF_TOPIC || (is_error && has_warning)

@@ -11,20 +11,19 @@ use crate::output::check::{CheckReport, ListedFinding};
 use crate::output::finding::FindingBlock;
 use crate::output::links::WebLinks;
 use crate::output::markdown::{MarkdownComment, fenced_code_block, folded, message_to_markdown};
-use crate::output::paragraph::Paragraph;
 use crate::output::summary::{CheckSummary, finding_counts};
 
 /// Writes the comment. The excerpts and the milder findings are collapsed.
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     let listing = Listing::of(report);
-    let CheckSummary { status, verdict, paragraphs, advice } =
+    let CheckSummary { status, verdict, sentences, advice } =
         CheckSummary::of(report, &listing.reported_variables);
     let mut comment = MarkdownComment::default();
     comment.close(&format!("### {} {}\n", status.emoji(), message_to_markdown(&verdict)));
 
-    let omissions = listing.omissions().map(Paragraph::from);
-    let closing = omissions.into_iter().chain(paragraphs).chain(advice.map(Paragraph::from));
-    comment.end_with(closing.map(|it| it.markdown()).collect::<Vec<_>>().concat());
+    let closing = listing.omissions().into_iter().chain(sentences).chain(advice);
+    let paragraphs = closing.map(|it| format!("\n{}\n", message_to_markdown(&it)));
+    comment.end_with(paragraphs.collect::<Vec<_>>().concat());
 
     if !listing.blocks.is_empty() {
         add_list(&items(&listing, report, None), &mut comment);

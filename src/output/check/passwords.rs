@@ -3,21 +3,16 @@
 use indexmap::{IndexMap, IndexSet};
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plural::{NAMED, format_count};
-use swarm_plan_lint::rules::advice::untrack_env_files;
 use swarm_plan_lint::rules::framework::finding::{ExposedPassword, PasswordKind, PasswordStrength};
 
 use crate::output::check::{CheckReport, ListedFinding};
 use crate::output::finding::{FindingBlock, OtherPlace};
 use crate::review::location::FindingLocation;
 use crate::review::mask::masked;
-use crate::review::text::{join_abbreviated, join_at_most};
+use crate::review::text::join_at_most;
 
 /// The most lines under `also:`. They stand for the blocks that each variable would otherwise have.
 const MAX_OTHER_LINES: usize = 10;
-
-/// The note for a block whose exact edit doesn't suit all its places.
-const OTHER_EDITS: &str =
-    "Not every image can read a file in this way. `-v` shows the help for each place.";
 
 /// A finding about a password in plain text.
 #[derive(Clone, Copy)]
@@ -74,6 +69,9 @@ pub(super) fn shared_block<'a>(
     let quoted = all[0];
 
     let mut block = quoted.finding.block(report);
+    // These only say who can read a password.
+    block.notes.clear();
+    block.keep_one_note_and_help();
     let others = other_places(&all);
     if others.is_empty() {
         return Some((block, quoted.finding));
@@ -83,9 +81,6 @@ pub(super) fn shared_block<'a>(
         let verb = if others.len() == 1 { "does" } else { "do" };
         let more = format_count(others.len(), "more variable");
         block.message = format!("{}, and so {verb} {more}", block.message);
-    }
-    if !quoted.facts.can_leave_git {
-        offer_to_untrack(&mut block, &others);
     }
 
     let named = if others.len() > MAX_OTHER_LINES { MAX_OTHER_LINES - 1 } else { others.len() };
@@ -97,11 +92,6 @@ pub(super) fn shared_block<'a>(
     });
     merge_notes(&mut block, &all);
     name_scripts(&mut block, &others[..named]);
-    if quoted.facts.file_variable.is_some()
-        && others.iter().any(|it| it.facts.file_variable.is_none())
-    {
-        block.pinned_notes.push(OTHER_EDITS.to_owned());
-    }
     Some((block, quoted.finding))
 }
 
@@ -114,17 +104,19 @@ fn other_places<'a>(all: &[ListedPassword<'a>]) -> Vec<ListedPassword<'a>> {
     places.skip(1).copied().collect()
 }
 
-/// Gives the `block` the notes of `all` passwords that it lists. One that only some have says which, and follows the common ones.
+/// Gives the `block` the essential notes of `all` passwords that it lists.
+/// One that only some have says which, and follows the common ones.
 fn merge_notes(block: &mut FindingBlock, all: &[ListedPassword]) {
     let mut owners_by_note: IndexMap<String, Vec<ListedPassword>> = IndexMap::new();
     for password in all {
-        for text in password.finding.masked().note_texts() {
-            owners_by_note.entry(text).or_default().push(*password);
+        let finding = password.finding.masked();
+        let unneeded = finding.typed_help().caveats_of_alternatives();
+        for text in finding.essential_notes().filter(|it| !unneeded.contains(&it.as_ref())) {
+            owners_by_note.entry(text.into_owned()).or_default().push(*password);
         }
     }
 
     for (text, owners) in owners_by_note.iter().filter(|(_, owners)| owners.len() < all.len()) {
-        block.notes.retain(|it| it != text);
         block.pinned_notes.retain(|it| it != text);
         block.pinned_notes.push(format!("For {}: {text}", name_some(owners, all)));
     }
@@ -166,15 +158,5 @@ fn name_some(some: &[ListedPassword], all: &[ListedPassword]) -> String {
     match rest.len() {
         0 => join_at_most(&labels, NAMED, "and"),
         more => format!("{} and {more} more", labels.join(", ")),
-    }
-}
-
-/// Adds the help for the `others` that are in env files.
-fn offer_to_untrack(block: &mut FindingBlock, others: &[ListedPassword]) {
-    let in_env_files = others.iter().filter(|it| it.facts.can_leave_git);
-    let files: IndexSet<_> = in_env_files.map(|it| it.finding.file()).collect();
-    if !files.is_empty() {
-        let count = files.len();
-        block.help.push(untrack_env_files(&join_abbreviated(&Vec::from_iter(files)), count));
     }
 }

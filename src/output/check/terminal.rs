@@ -6,7 +6,6 @@ use termcolor::WriteColor;
 
 use crate::output::check::listing::Listing;
 use crate::output::check::{CheckReport, suggestion};
-use crate::output::paragraph::Paragraph;
 use crate::output::style::Style;
 use crate::output::summary::{CheckSummary, finding_counts, next_steps};
 use crate::output::{escape_control_chars, gaps};
@@ -33,13 +32,12 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
         gaps::table_with_all_names(gaps, options.width, out)?;
     }
 
-    let CheckSummary { status, verdict, paragraphs, advice } =
+    let CheckSummary { status, verdict, sentences, advice } =
         CheckSummary::of(report, &listing.reported_variables);
-    let steps = next_steps(report, advice).into_iter().map(Paragraph::from);
-    for paragraph in
-        listing.omissions().map(Paragraph::from).into_iter().chain(paragraphs).chain(steps)
-    {
-        paragraph.write(options.width, out)?;
+    let steps = next_steps(report, advice);
+    for sentence in listing.omissions().into_iter().chain(sentences).chain(steps) {
+        let text = wrap_to(&escape_control_chars(&sentence), 0, 2, prose_width(options.width));
+        Style::Prose.write_line(&text, out)?;
     }
 
     status.write(out)?;

@@ -4,6 +4,7 @@
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
+use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{Change, Diff, Field, Object, Outcome, Reach, Remark, Stage};
 use swarm_plan_core::plural::format_count;
@@ -13,7 +14,6 @@ use crate::output::diff::words;
 use crate::output::diff::words::top_key;
 use crate::output::plan::nowhere;
 use crate::review::comparison::ReviewedComparison;
-use crate::review::forecast::rounded_duration;
 use crate::review::mask::mask_of;
 use crate::review::restart::RestartImpact;
 use crate::review::text::join_abbreviated;
@@ -203,7 +203,7 @@ fn duration(plan: &Plan, change: &Change) -> Option<String> {
         .course
         .done_at
         .filter(|it| *it > 0)
-        .map(|it| format!("takes about {}", rounded_duration(it)))
+        .map(|it| format!("takes about {}", format_duration(it)))
 }
 
 /// Names the keys that restart tasks or might restart them, such as `image changed`.

@@ -119,7 +119,6 @@ pub(crate) fn group_by_remedy(
         }
         let mut seen = FxHashSet::from_iter([identity(&first)]);
         rest.retain(|it| seen.insert(identity(it)));
-        first.omitted_others += rest.iter().map(|it| it.omitted_others).sum::<usize>();
         first.name_others(rest.into_iter(), shows_all, OtherLabels::Messages);
         first
     });

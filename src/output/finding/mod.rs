@@ -37,6 +37,8 @@ const MAX_LOCATIONS_PER_FILE: usize = 3;
 /// The label of the remark that names other findings.
 pub(in crate::output) const ALSO: &str = "also";
 
+const NOTE: &str = "note";
+
 /// The maximum number of services that follow the locations.
 const MAX_NAMES: usize = 10;
 
@@ -69,6 +71,8 @@ pub(crate) struct FindingBlock {
     pub notes: Vec<String>,
     /// Notes that are printed even if an earlier finding has them too.
     pub pinned_notes: Vec<String>,
+    /// How the notes are printed.
+    pub note_layout: NoteLayout,
     /// Those of the notes that quote Docker.
     pub docker_notes: Vec<String>,
     /// The inventories that it rests on. A report names all of them in one block.
@@ -82,6 +86,14 @@ pub(crate) struct FindingBlock {
     pub omitted_others: usize,
     /// The option with which the command names those too.
     pub option_for_all: &'static str,
+}
+
+/// How a block prints its notes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NoteLayout {
+    Separate,
+    /// They are the sentences of one note.
+    Joined,
 }
 
 /// A finding that the block of another one names.
@@ -114,7 +126,7 @@ pub(crate) struct RemarkLine {
 
 impl RemarkLine {
     fn note(text: String) -> Self {
-        Self { label: "note", text, steps: Vec::new(), commands: Vec::new() }
+        Self { label: NOTE, text, steps: Vec::new(), commands: Vec::new() }
     }
 }
 
@@ -142,6 +154,7 @@ impl FindingBlock {
             conflict: None,
             notes: Vec::new(),
             pinned_notes: Vec::new(),
+            note_layout: NoteLayout::Separate,
             docker_notes: Vec::new(),
             inventory: None,
             help: Vec::new(),
@@ -156,6 +169,22 @@ impl FindingBlock {
     pub(in crate::output) fn quoting_docker(mut self, wanted: bool) -> Self {
         self.notes.retain(|it| wanted || !self.docker_notes.contains(it));
         self
+    }
+
+    /// Gives the block of a password one note and one help. Many reports have several such blocks, whose alternatives would
+    /// crowd out all other findings. What protects data on the way of the first help stays.
+    pub(in crate::output) fn keep_one_note_and_help(&mut self) {
+        self.note_layout = NoteLayout::Joined;
+        let Some(help) = self.help.drain(..).next() else { return };
+
+        let unneeded = help.caveats_of_alternatives();
+        let caveats = help.caveats();
+        for notes in [&mut self.notes, &mut self.pinned_notes] {
+            notes.retain(|it| !unneeded.contains(&it.as_str()));
+            // A caveat is about replacing the value, so it follows the step that says to.
+            notes.sort_by_key(|it| caveats.contains(&it.as_str()));
+        }
+        self.help.push(help.into_first_option());
     }
 
     /// Lists the locations, if there are any.
@@ -194,6 +223,12 @@ impl FindingBlock {
             let HelpAlternative { line, steps, snippets, further_clauses } = alternative;
             remarks.push(RemarkLine { label: "help", text: line, steps, commands: snippets });
             remarks.extend(further_clauses.iter().map(|it| RemarkLine::note(step_as_note(it))));
+        }
+        if self.note_layout == NoteLayout::Joined {
+            let notes = remarks.extract_if(.., |it| it.label == NOTE).map(|it| it.text);
+            if let Some(text) = notes.reduce(|all, it| format!("{all} {it}")) {
+                remarks.insert(0, RemarkLine::note(text));
+            }
         }
         remarks.extend(self.also());
         remarks

@@ -5,7 +5,7 @@
 mod sentences;
 mod topic;
 
-pub(super) use sentences::{advice_for_commands, advice_for_files, paragraph};
+pub(super) use sentences::{advice_for_commands, advice_for_files, summary};
 
 use std::io;
 

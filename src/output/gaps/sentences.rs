@@ -1,22 +1,35 @@
 //! The short form of what was not checked: what could not be read, and the limits of running offline.
 
 use swarm_plan_core::plural::{NAMED, format_count};
-use swarm_plan_lint::analysis::gaps::{GapKind, GapWeight, Gaps};
+use swarm_plan_lint::analysis::gaps::{Gap, GapKind, GapWeight, Gaps};
 
 use crate::output::escape_control_chars;
 use crate::output::gaps::topic::{Coverage, GapTopic, topics};
-use crate::output::paragraph::Paragraph;
 use crate::review::text::{join_at_most, join_with_and};
 
 /// The most reasons that a report gives for inputs that it could not read.
 const MAX_REASONS: usize = 2;
 
+/// The objects that a stack expects to find in the swarm.
+const EXTERNAL_OBJECTS: [(GapKind, &str); 3] = [
+    (GapKind::ExternalNetworks, "networks"),
+    (GapKind::ExternalSecrets, "secrets"),
+    (GapKind::ExternalConfigs, "configs"),
+];
+
+/// What else only the running swarm knows.
+const SWARM_FACTS: [(GapKind, &str); 3] = [
+    (GapKind::Placement, "placement"),
+    (GapKind::RunningState, "the running services"),
+    (GapKind::EarlierValues, "the deployed values of variables"),
+];
+
 /// How much the closing paragraph explains.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Phrasing {
-    /// For `check`, as in `your swarm's external secrets (use --live)`.
+    /// For `check`, as in `the placeholders in stack.yml`.
     Full,
-    /// For the reports with tables, as in `external secrets (--live)`.
+    /// For the reports with tables, as in `stack.yml (its placeholders are unknown)`.
     Brief,
 }
 
@@ -71,28 +84,48 @@ fn place(kind: GapKind) -> Place {
     }
 }
 
-/// Returns "Not checked" for `check`: the inputs among the `gaps` that could not be read, and then the `limits` of running
-/// offline. It is a list if it has such an input and anything else, and otherwise one sentence.
-pub(in crate::output) fn paragraph(gaps: &Gaps, limits: &Gaps) -> Option<Paragraph> {
-    let mut items = unread_phrases(gaps, Phrasing::Full);
-    let has_unread_input = !items.is_empty();
-    items.extend(limit_phrases(limits, Phrasing::Full));
+/// Returns the one sentence of `check` about what it did not check. It names the inputs among the `gaps` that could not be
+/// read, and the checks among the `limits` that the user asked for. It only counts the rest, which most repositories have.
+pub(in crate::output) fn summary(gaps: &Gaps, limits: &Gaps) -> Option<String> {
+    let (mut phrases, unnamed) = unread_phrases(gaps, Phrasing::Full);
 
-    match items.len() {
-        0 => None,
-        2.. if has_unread_input => Some(Paragraph { text: "Not checked:".to_owned(), items }),
-        _ => Some(format!("Not checked: {}.", join_with_and(&items)).into()),
+    let mut limits = topics(limits, Coverage::Usual);
+    limits.retain(|it| place(it.kind) != Place::Unread);
+    limits.sort_by_key(|it| it.kind);
+    let failed_checks = limits.extract_if(.., |it| !it.is_routine());
+    phrases.extend(failed_checks.map(|it| it.with_explanation()));
+
+    // A missing secret stops a deploy, so a `✓` must not seem to cover it. Any other phrase already warns the reader.
+    if phrases.is_empty()
+        && let Some(objects) = external_objects(&limits)
+    {
+        phrases.push(format!("your swarm's {objects} (use --live)"));
+        limits.retain(|topic| EXTERNAL_OBJECTS.iter().all(|(kind, _)| *kind != topic.kind));
     }
+
+    let rest = unnamed + limits.iter().map(GapTopic::input_count).sum::<usize>();
+    if rest > 0 {
+        let count = if phrases.is_empty() {
+            format!("{} from outside the repository", format_count(rest, "input"))
+        } else {
+            format_count(rest, "more input")
+        };
+        phrases.push(format!("{count} (use -v)"));
+    }
+    (!phrases.is_empty()).then(|| format!("Not checked: {}.", join_with_and(&phrases)))
 }
 
 /// Returns the sentence about the inputs that could not be read, for the reports with tables.
 pub(super) fn unread_inputs(gaps: &Gaps) -> Option<String> {
-    let phrases = unread_phrases(gaps, Phrasing::Brief);
+    let (mut phrases, unnamed) = unread_phrases(gaps, Phrasing::Brief);
+    if unnamed > 0 {
+        phrases.push(format!("and {} (-v)", format_count(unnamed, "more input")));
+    }
     (!phrases.is_empty()).then(|| format!("Could not read: {}.", phrases.join("; ")))
 }
 
-/// Names the inputs in the repository that could hide a problem.
-fn unread_phrases(gaps: &Gaps, phrasing: Phrasing) -> Vec<String> {
+/// Names the inputs in the repository that are most likely to hide a problem, and returns the number of the others.
+fn unread_phrases(gaps: &Gaps, phrasing: Phrasing) -> (Vec<String>, usize) {
     let mut serious = Gaps::default();
     for (kind, gap) in
         gaps.each().filter(|(kind, it)| place(*kind) == Place::Unread && !it.is_minor())
@@ -106,17 +139,17 @@ fn unread_phrases(gaps: &Gaps, phrasing: Phrasing) -> Vec<String> {
         (it.weight(), it.kind == GapKind::Files, it.kind == GapKind::SkippedFiles)
     });
 
-    let phrases = topics.iter().take(MAX_REASONS).map(|it| it.with_cause(phrasing));
-    let mut phrases: Vec<_> = phrases.collect();
-    let omitted: usize = topics.iter().skip(MAX_REASONS).map(GapTopic::len).sum();
-    if omitted > 0 {
-        let inputs = format_count(omitted, "more input");
-        phrases.push(match phrasing {
-            Phrasing::Full => format!("{inputs} (use -v)"),
-            Phrasing::Brief => format!("and {inputs} (-v)"),
-        });
-    }
-    phrases
+    // However many other reasons there are, `check` names an unread deploy and a skipped file. Each can be a whole stack.
+    let deploy = topics.iter().position(|it| it.has_cause(Gap::DEPLOYED_FILE_NOT_FOUND));
+    let skipped = topics.iter().position(|it| it.kind == GapKind::SkippedFiles);
+    let is_named = |index: usize| {
+        index < MAX_REASONS
+            || (phrasing == Phrasing::Full && [deploy, skipped].contains(&Some(index)))
+    };
+    let (named, unnamed): (Vec<_>, Vec<_>) =
+        topics.iter().enumerate().partition(|(index, _)| is_named(*index));
+    let phrases = named.iter().map(|(_, it)| it.with_cause(phrasing));
+    (phrases.collect(), unnamed.iter().map(|(_, it)| it.len()).sum())
 }
 
 /// Says how to settle the skipped file that is most likely to be a stack, unless it is less likely than `least`.
@@ -142,18 +175,17 @@ pub(in crate::output) fn advice_for_commands(gaps: &Gaps) -> Option<String> {
 /// Returns a sentence such as "Not checked: placement (--live) and images (--images)." for the reports with tables.
 /// `main_limit` is a phrase that comes first, such as the one about unknown nodes in `plan`.
 pub(super) fn offline_limits(gaps: &Gaps, main_limit: Option<&str>) -> Option<String> {
-    let phrases = limit_phrases(gaps, Phrasing::Brief);
+    let phrases = limit_phrases(gaps);
     let rest = (!phrases.is_empty()).then(|| join_with_and(&phrases));
     let parts: Vec<_> = main_limit.into_iter().chain(rest.as_deref()).collect();
     (!parts.is_empty()).then(|| format!("Not checked: {}.", parts.join("; ")))
 }
 
 /// Names the `gaps` that an option or a setting would close, but not the files that could not be read.
-fn limit_phrases(gaps: &Gaps, phrasing: Phrasing) -> Vec<String> {
+fn limit_phrases(gaps: &Gaps) -> Vec<String> {
     let mut topics = topics(gaps, Coverage::Usual);
     topics.sort_by_key(|it| it.kind);
-    let mut with_options =
-        Vec::from_iter(swarm_subject(&topics, phrasing).map(|it| (it, "--live")));
+    let mut with_options = Vec::from_iter(swarm_subject(&topics).map(|it| (it, "--live")));
     let mut without_options = Vec::new();
     for topic in topics.iter().filter(|it| place(it.kind) == Place::Limit) {
         match topic.kind {
@@ -164,49 +196,45 @@ fn limit_phrases(gaps: &Gaps, phrasing: Phrasing) -> Vec<String> {
             GapKind::Variables => {
                 with_options.push((format_count(topic.len(), "variable"), "--env-file"));
             }
-            GapKind::StackName if phrasing == Phrasing::Brief => {
+            GapKind::StackName => {
                 with_options.push((topic.subject(NAMED), "-s NAME"));
             }
             _ => without_options.push(topic.with_explanation()),
         }
     }
 
-    // The first phrase shows that the options are something to use.
-    let phrases = with_options.iter().enumerate().map(|(index, (subject, option))| {
-        let verb = if index == 0 && phrasing == Phrasing::Full { "use " } else { "" };
-        format!("{subject} ({verb}{option})")
-    });
+    let phrases = with_options.iter().map(|(subject, option)| format!("{subject} ({option})"));
     phrases.chain(without_options).collect()
 }
 
 /// Names what only the running swarm knows, as in "external secrets and placement".
-fn swarm_subject(topics: &[GapTopic], phrasing: Phrasing) -> Option<String> {
+fn swarm_subject(topics: &[GapTopic]) -> Option<String> {
     let has = |kind: GapKind| topics.iter().any(|it| it.kind == kind);
-    let nouns = |all: &[(GapKind, &'static str)]| -> Vec<&'static str> {
-        all.iter().filter(|(kind, _)| has(*kind)).map(|(_, noun)| *noun).collect()
-    };
-
-    let objects = nouns(&[
-        (GapKind::ExternalNetworks, "networks"),
-        (GapKind::ExternalSecrets, "secrets"),
-        (GapKind::ExternalConfigs, "configs"),
-    ]);
-    let mut others = nouns(&[
-        (GapKind::Placement, "placement"),
-        (GapKind::RunningState, "the running services"),
-        (GapKind::EarlierValues, "the deployed values of variables"),
-    ]);
+    let mut others = nouns_of(topics, &SWARM_FACTS);
     if has(GapKind::AssumedNodes) && !has(GapKind::Placement) {
         others.insert(0, "your nodes");
     }
 
-    let external = format!("external {}", join_with_and(&objects));
-    Some(match (objects.len(), others.len()) {
-        (0, 0) => return None,
-        (0, _) => join_with_and(&others),
-        (_, 0) if phrasing == Phrasing::Full => format!("your swarm's {external}"),
-        (_, 0) => external,
-        (1, 1) => format!("{external} and {}", others[0]),
+    let Some(external) = external_objects(topics) else {
+        return (!others.is_empty()).then(|| join_with_and(&others));
+    };
+    Some(match others[..] {
+        [] => external,
+        [only] if nouns_of(topics, &EXTERNAL_OBJECTS).len() == 1 => {
+            format!("{external} and {only}")
+        }
         _ => format!("{external}, and {}", join_with_and(&others)),
     })
+}
+
+/// Names the kinds of external objects among the `topics`, as in "external networks and secrets".
+fn external_objects(topics: &[GapTopic]) -> Option<String> {
+    let nouns = nouns_of(topics, &EXTERNAL_OBJECTS);
+    (!nouns.is_empty()).then(|| format!("external {}", join_with_and(&nouns)))
+}
+
+/// Returns those of the `nouns` whose kinds are among the `topics`.
+fn nouns_of(topics: &[GapTopic], nouns: &[(GapKind, &'static str)]) -> Vec<&'static str> {
+    let present = nouns.iter().filter(|(kind, _)| topics.iter().any(|it| it.kind == *kind));
+    present.map(|(_, noun)| *noun).collect()
 }

@@ -143,7 +143,10 @@ impl GapTopic<'_> {
     /// Returns a phrase such as `stack.yml.j2 (written as a template)`, for inputs that could not be read.
     pub(super) fn with_cause(&self, phrasing: Phrasing) -> String {
         let names: Vec<_> = self.gaps.iter().map(|it| escape_control_chars(&it.name)).collect();
-        let names = join_at_most(&names, 1, "and");
+        let may_be_stack =
+            self.kind == GapKind::SkippedFiles || self.has_cause(Gap::DEPLOYED_FILE_NOT_FOUND);
+        let most = if may_be_stack && phrasing == Phrasing::Full { NAMED } else { 1 };
+        let names = join_at_most(&names, most, "and");
         let reason = escape_control_chars(self.reason.as_deref().unwrap_or(self.kind.remedy()));
         let is_missing_file = self
             .reason
@@ -157,7 +160,7 @@ impl GapTopic<'_> {
 
         match self.kind {
             _ if is_missing_file && phrasing == Phrasing::Brief => format!("{names} (not found)"),
-            GapKind::SkippedFiles => format!("the {} ({reason})", self.subject(1)),
+            GapKind::SkippedFiles => format!("the {} ({reason})", self.subject(most)),
             GapKind::PartialStack => {
                 format!("the files that the deploy might add to {names} (not found)")
             }
@@ -199,6 +202,35 @@ impl GapTopic<'_> {
     /// Returns the number of inputs.
     pub(super) fn len(&self) -> usize {
         self.gaps.len()
+    }
+
+    /// Returns what the topic adds to a count of inputs. The nodes are one input, however many services need them.
+    pub(super) fn input_count(&self) -> usize {
+        if matches!(self.kind, GapKind::Placement | GapKind::AssumedNodes) { 1 } else { self.len() }
+    }
+
+    /// Whether its inputs were not checked for this `cause`.
+    pub(super) fn has_cause(&self, cause: &str) -> bool {
+        self.gaps[0].cause.as_deref() == Some(cause)
+    }
+
+    /// Whether it only follows from running without a swarm and the variables of a deploy. Any other limit is a check that
+    /// the user asked for, with an option or an inventory, and that failed.
+    pub(super) fn is_routine(&self) -> bool {
+        match self.kind {
+            GapKind::ExternalNetworks
+            | GapKind::ExternalSecrets
+            | GapKind::ExternalConfigs
+            | GapKind::Placement
+            | GapKind::AssumedNodes
+            | GapKind::RunningState
+            | GapKind::EarlierValues
+            | GapKind::Variables
+            | GapKind::Images => true,
+            // Few inventories describe a firewall, so this matters only to someone who has selected its rule.
+            GapKind::RequiredPorts => self.gaps.iter().all(|it| it.is_minor()),
+            _ => false,
+        }
     }
 
     /// Says how the user can get these unchecked inputs checked, or why that was not possible. The text follows their

@@ -11,7 +11,6 @@ use swarm_plan_lint::rules::is_doubt;
 
 use crate::output::change_gaps::ChangeGaps;
 use crate::output::gaps::STACKS_BEYOND_LIMIT;
-use crate::output::paragraph::Paragraph;
 use crate::output::summary::{existing_findings, finding_counts, printed, threshold};
 use crate::output::{CheckReport, ReportedStack, gaps};
 use crate::review::needs::{self, required_variables};
@@ -50,7 +49,7 @@ impl ChangeOmissions {
         report: &CheckReport,
         gaps: &Gaps,
         doubts: &mut ChangeGaps,
-    ) -> (String, Vec<Paragraph>) {
+    ) -> (String, Vec<String>) {
         // A deploy that fails without any new finding. It goes into the verdict or, below, into a sentence.
         let mut failure = self.failure();
 
@@ -78,18 +77,17 @@ impl ChangeOmissions {
         sentences
             .extend(self.unnamed_impacts.iter().map(|it| format!("Ignored by a comment: {it}.")));
         sentences.extend(needs::sentence(&new_needs(report, gaps)));
-        let mut paragraphs: Vec<_> = sentences.into_iter().map(Paragraph::from).collect();
         // Without `-v`, sum up the inputs that could not be read. With it, count the existing findings instead.
         if !report.options.shows_all {
             // The skipped files go into `doubts` instead, so that they are named only once.
             let mut unread = gaps.clone();
             unread.remove(GapKind::SkippedFiles);
-            paragraphs.extend(gaps::paragraph(&unread, &Gaps::default()));
+            sentences.extend(gaps::summary(&unread, &Gaps::default()));
             doubts.add_skipped_files(gaps);
         } else if !self.kept.is_empty() {
-            paragraphs.push(existing_findings(self.kept.iter().copied()).into());
+            sentences.push(existing_findings(self.kept.iter().copied()));
         }
-        (parts.join("; "), paragraphs)
+        (parts.join("; "), sentences)
     }
 
     /// Describes the worst of the failures.

@@ -15,32 +15,29 @@ use crate::output::{CheckReport, CheckScope, ReportedStack, RerunArgs};
 /// From this number of errors on, a report offers a way to leave the old ones for later.
 const MANY_ERRORS: usize = 3;
 
-/// The most next steps without `-v`. A reader follows none from a longer list.
-const MAX_STEPS: usize = 2;
-
-/// Returns the closing advice of `check`: a way to correct what was inferred, and the command that applies fixes.
-/// `advice` is about the stacks that were skipped.
+/// Returns the closing advice of `check`, the most useful step first. Without `-v`, that is the only one, because a reader
+/// follows none from a list. `advice` is about the stacks that were skipped.
 pub(in crate::output) fn next_steps(report: &CheckReport, advice: Option<String>) -> Vec<String> {
-    let mut steps = report.corrections.sentences(advice);
+    let CheckReport { corrections, options, .. } = report;
     // The commands repeat the user's own arguments. A second command could not read standard input again.
-    let user_args = report.options.again.filter(|it| !it.reads_standard_input());
-    let conversion = user_args.and_then(|_| conversion(report));
-    let fixes = user_args.and_then(|it| fixes(it, report));
-    let only_new = user_args.and_then(|it| only_new_problems(it, report));
+    let user_args = options.again.filter(|it| !it.reads_standard_input());
 
-    if report.options.shows_all {
-        steps.extend([conversion, fixes, only_new, explanation(report)].into_iter().flatten());
-        return steps;
+    // Nobody should edit a file for findings that come from our misreading it.
+    let mut steps = corrections.likely();
+    // `convert` does all that `--fix` would do to a Compose project.
+    steps.extend(user_args.and_then(|_| conversion(report)));
+    steps.extend(user_args.and_then(|it| fixes(it, report)));
+    // Old errors can wait, but not if they might be false.
+    steps.extend(corrections.possible());
+    steps.extend(user_args.and_then(|it| only_new_problems(it, report)));
+    steps.extend(advice);
+    steps.extend(corrections.refinements());
+
+    if options.shows_all {
+        steps.extend(explanation(report));
+    } else {
+        steps.truncate(1);
     }
-
-    steps.truncate(1);
-    // Old errors can wait, but not if a command resolves them at once.
-    let has_remedy = conversion.is_some() || fixable(report).0 > 0;
-    steps.extend(conversion);
-    steps.truncate(MAX_STEPS - usize::from(fixes.is_some()));
-    steps.extend(fixes);
-    steps.extend(only_new.filter(|_| !has_remedy));
-    steps.truncate(MAX_STEPS);
     steps
 }
 

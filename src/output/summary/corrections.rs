@@ -26,34 +26,34 @@ pub(crate) struct Corrections {
 }
 
 impl Corrections {
-    /// Says what was inferred, and how to correct it. `about_skipped` is the advice for a stack that was not checked.
-    ///
-    /// The advice with the most evidence comes first, because the default report only prints that.
-    pub(in crate::output) fn sentences(&self, about_skipped: Option<String>) -> Vec<String> {
+    /// Says how to correct what has probably caused false findings.
+    pub(super) fn likely(&self) -> Vec<String> {
+        let listing = self.advice_to_list().filter(|_| !self.might_lack_stack_file());
+        self.advice_to_remove().into_iter().chain(listing).collect()
+    }
+
+    /// Says how to correct what might have caused false findings, although nothing in the repository shows that.
+    pub(super) fn possible(&self) -> Option<String> {
         const RENDERING: &str = "If your deploy edits the files first, set `placeholders` or `rewritten-by` in swarm-plan.toml.";
         const IGNORING: &str =
             "If a missing file exists only where you deploy, add it to .gitignore.";
 
+        if self.listing.is_some() {
+            return self.advice_to_list().filter(|_| self.might_lack_stack_file());
+        }
         let doubts = [(self.suggests_rendering, RENDERING), (self.suggests_ignoring, IGNORING)];
         let doubts = doubts.iter().filter(|(applies, _)| *applies).map(|(_, it)| (*it).to_owned());
-        let doubts = doubts.reduce(|all, it| format!("{all} {it}"));
-        // A placeholder or a missing file points to a step of the deploy, but any rejected file might lack another one.
-        let (likely_listing, possible_listing) = match self.listing {
-            Some((SuppliedInput::StackFile, _)) => (None, self.advice_to_list()),
-            Some(_) => (self.advice_to_list(), None),
-            None => (None, doubts),
-        };
-        // Docker either gets other files or gets them unchanged, so these two are one step.
-        let about_files = possible_listing.into_iter().chain(self.advice_to_raise());
-        let about_files = about_files.reduce(|all, it| format!("{all} {it}"));
-        let sentences = [
-            likely_listing,
-            self.advice_to_remove(),
-            about_skipped,
-            about_files,
-            self.inferred_names(),
-        ];
-        sentences.into_iter().flatten().collect()
+        doubts.reduce(|all, it| format!("{all} {it}"))
+    }
+
+    /// Says how to replace an assumption that has caused no false finding with a fact.
+    pub(super) fn refinements(&self) -> impl Iterator<Item = String> {
+        self.advice_to_raise().into_iter().chain(self.inferred_names())
+    }
+
+    /// A placeholder or a missing file points to a step of the deploy, but any rejected file might lack another one.
+    fn might_lack_stack_file(&self) -> bool {
+        matches!(self.listing, Some((SuppliedInput::StackFile, _)))
     }
 
     fn advice_to_raise(&self) -> Option<String> {

@@ -18,7 +18,7 @@ use indexmap::IndexSet;
 use rustc_hash::FxHashSet;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::analysis::gaps::{GapKind, GapWeight, Gaps};
-use swarm_plan_lint::analysis::verdict::{Effect, FailureReason, Objection, ProblemAssessment};
+use swarm_plan_lint::analysis::verdict::{FailureReason, Objection};
 use swarm_plan_lint::behavior::stack_labels::StackList;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::is_doubt;
@@ -26,7 +26,6 @@ use swarm_plan_lint::rules::is_doubt;
 use crate::output::change_gaps::ChangeGaps;
 use crate::output::check::ListedFinding;
 use crate::output::gaps::STACKS_BEYOND_LIMIT;
-use crate::output::paragraph::Paragraph;
 use crate::output::{CheckReport, CheckScope, ReportedStack, StatusSymbol, gaps};
 use crate::review::mask::masked;
 use crate::review::text::join_abbreviated;
@@ -35,7 +34,7 @@ use crate::review::text::join_abbreviated;
 pub(super) struct CheckSummary {
     pub status: StatusSymbol,
     pub verdict: String,
-    pub paragraphs: Vec<Paragraph>,
+    pub sentences: Vec<String>,
     /// The sentence that says how to get a skipped stack checked.
     pub advice: Option<String>,
 }
@@ -49,7 +48,7 @@ impl CheckSummary {
         let mut doubts = doubts(report);
 
         let mut advice = None;
-        let (mut verdict, mut paragraphs) = match report.scope {
+        let (mut verdict, mut sentences) = match report.scope {
             CheckScope::Change(omissions) => omissions.summary(report, gaps, &mut doubts),
             _ if report.stacks.is_empty() && report.gaps.is_some() => {
                 ChangeOmissions::default().summary(report, gaps, &mut doubts)
@@ -59,13 +58,12 @@ impl CheckSummary {
                 (verdict_on_all(report, &doubts), closing_on_all(report, gaps, reported_variables))
             }
         };
-        paragraphs
-            .extend(doubts.sentences(report.options.shows_all).into_iter().map(Paragraph::from));
+        sentences.extend(doubts.sentences(report.options.shows_all));
 
         if report.verdict.reason() == Some(&FailureReason::Objection(Objection::UnreadableInput)) {
             verdict = format!("some inputs could not be read or fixed; {verdict}");
         }
-        Self { status: report.verdict.status().into(), verdict, paragraphs, advice }
+        Self { status: report.verdict.status().into(), verdict, sentences, advice }
     }
 }
 
@@ -124,9 +122,7 @@ fn unchecked_stacks(report: &CheckReport) -> Option<String> {
 
 /// Returns the part of the verdict that names the stacks which Docker rejects, or else those which it might reject.
 fn rejections(report: &CheckReport) -> Option<String> {
-    let is_certain = |it: &ListedFinding| {
-        ProblemAssessment::of_listed(it.unmasked()).effect() == Effect::Rejects
-    };
+    let is_certain = |it: &ListedFinding| it.is_rejection();
     let is_possible =
         |it: &ListedFinding| it.severity == Severity::Warning && it.is_doubted_rejection();
 
@@ -156,7 +152,7 @@ fn closing_on_all(
     report: &CheckReport,
     gaps: &Gaps,
     reported_variables: &FxHashSet<&str>,
-) -> Vec<Paragraph> {
+) -> Vec<String> {
     let mut sentences = Vec::from_iter(suppressed(report));
     sentences.extend(highlights::sentence(report, reported_variables));
     sentences.extend(dead_workers(report));
@@ -165,7 +161,6 @@ fn closing_on_all(
         sentences.push(format!("Delete the saved passwords in {folders} once you have used them, or `COPY . .` puts them into an image."));
     }
 
-    let mut paragraphs: Vec<_> = sentences.into_iter().map(Paragraph::from).collect();
     // With `-v`, a table has every gap.
     if !report.options.shows_all {
         // A hook would repeat the limits at every commit.
@@ -173,9 +168,9 @@ fn closing_on_all(
             if matches!(report.scope, CheckScope::All) { gaps.clone() } else { Gaps::default() };
         // Every report would name the images, which teaches people to skip this paragraph.
         limits.remove(GapKind::Images);
-        paragraphs.extend(gaps::paragraph(gaps, &limits));
+        sentences.extend(gaps::summary(gaps, &limits));
     }
-    paragraphs
+    sentences
 }
 
 /// Says how to get a skipped stack checked.

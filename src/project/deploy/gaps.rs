@@ -120,7 +120,10 @@ impl DeployInputs {
 
         match &self.deploy.swarm.nodes {
             Some(inventory) => {
-                gaps.add(GapKind::RequiredPorts, [self.shown_path(inventory.clone())]);
+                let weight =
+                    if levels.is_selected(rule) { GapWeight::Usual } else { GapWeight::Minor };
+                let gap = Gap { weight, ..Gap::from(self.shown_path(inventory.clone())) };
+                gaps.add(GapKind::RequiredPorts, [gap]);
             }
             None if levels.is_selected(rule) => gaps.add(GapKind::RequiredPorts, [rule.id]),
             None => {}

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use swarm_plan_core::image::{keeping, recognize_image};
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::environment::Environment;
-use swarm_plan_core::stack::model::Text;
-use swarm_plan_core::stack::{Stack, VariableUse};
+use swarm_plan_core::stack::model::{Text, text};
+use swarm_plan_core::stack::{Service, Stack, VariableUse};
 use swarm_plan_lint::deploy_tools::fresh_value::FreshValue;
 
 use crate::deploy::{DeployInputs, Workspace, full_path, variables};
@@ -26,6 +27,19 @@ pub struct ReleaseVariable {
     pub service: String,
     /// `None` if the value might be the same as in the last deploy.
     pub fresh: Option<FreshValue>,
+    /// Whether the service keeps data or runs once, so that its restart is news even if every deploy causes it.
+    pub is_of_database_or_job: bool,
+}
+
+/// Whether a service keeps data or runs once. An image with a tag from CI is usually the owner's own, so a mount such as
+/// `/var/lib/mysql` counts too.
+fn is_database_or_job(service: &Service) -> bool {
+    let by_image = recognize_image(text(service.image.as_ref()));
+    let by_data = service.volumes.iter().filter_map(|it| keeping(text(it.target.as_ref())));
+    let is_database = by_image.into_iter().chain(by_data).any(|it| it.is_stateful());
+    is_database
+        || service.mode().is(|it| it.ends_with("-job"))
+        || service.restart_condition().is(|it| it == "none")
 }
 
 impl DeployInputs {
@@ -53,6 +67,9 @@ impl DeployInputs {
                     name: name.clone(),
                     service: service.to_owned(),
                     fresh,
+                    is_of_database_or_job: stack
+                        .service(service)
+                        .is_some_and(|it| is_database_or_job(it)),
                 });
             }
         };

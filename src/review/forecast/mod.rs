@@ -206,7 +206,7 @@ impl UpdateForecast {
         }
     }
 
-    /// Returns the batch size, the order and the duration, such as `2 at a time, start-first, 2 min`. A single task has
+    /// Returns the batch size, the order and the duration, such as `2 at a time, start-first, 1m55s`. A single task has
     /// only an order.
     pub(crate) fn method(&self) -> String {
         self.method_beside(None)
@@ -218,9 +218,9 @@ impl UpdateForecast {
             _ if self.is_single_task() => None,
             // Without the order before it, a bare duration would read as the downtime.
             UpdateLength::Simulated(length) if self.is_slow() || usual.is_some() => {
-                Some(format!("takes {}", rounded_duration(length)))
+                Some(format!("takes {}", format_duration(length)))
             }
-            UpdateLength::Simulated(length) => Some(rounded_duration(length)),
+            UpdateLength::Simulated(length) => Some(format_duration(length)),
             UpdateLength::AtLeast(length) if self.is_slow() => {
                 Some(format!("takes over {}", format_duration(length)))
             }
@@ -232,15 +232,5 @@ impl UpdateForecast {
         let mut parts = self.differences(usual);
         parts.extend(duration);
         parts.join(", ")
-    }
-}
-
-/// Returns an estimate in milliseconds without false precision, as in `86s`, `2 min` or `4h1m`.
-pub(crate) fn rounded_duration(length: u64) -> String {
-    let seconds = length.saturating_add(500) / 1000;
-    match (seconds + 30) / 60 {
-        _ if seconds < 100 => format!("{seconds}s"),
-        minutes @ ..100 => format!("{minutes} min"),
-        minutes => format_duration(minutes.saturating_mul(60_000)),
     }
 }

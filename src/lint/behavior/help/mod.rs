@@ -319,6 +319,14 @@ impl Help {
         caveats
     }
 
+    /// Returns the warnings that protect data, and that only the alternatives to its first option need.
+    pub fn caveats_of_alternatives(&self) -> Vec<&str> {
+        let options = self.ordered_options();
+        let of_first = options.iter().take(1).flat_map(|it| it.costs(CostRole::DataCaveat));
+        let of_first: Vec<_> = of_first.collect();
+        self.caveats().into_iter().filter(|it| !of_first.contains(it)).collect()
+    }
+
     /// Returns the further steps that every option needs.
     pub fn common_steps(&self) -> Vec<String> {
         let steps = self.options.first().into_iter().flat_map(HelpOption::further_steps);

@@ -309,7 +309,7 @@ pub(crate) fn mount_volume_at(path: &str) -> Help {
 pub const STILL_INSPECTABLE: &str = "`docker service inspect` will still show the value";
 
 /// Returns the help that keeps env files with passwords out of Git. `files` stands for `count` of them.
-pub fn untrack_env_files(files: &str, count: usize) -> Help {
+pub(crate) fn untrack_env_files(files: &str, count: usize) -> Help {
     SuggestedAction::UntrackEnvFiles(count)
         .help_with_caveats(format!("at least keep {files} out of Git"))
         .with_cost(CostRole::Consequence, STILL_INSPECTABLE)

@@ -34,6 +34,7 @@ pub(super) mod restart_max_attempts;
 pub(super) mod restart_none_long_running;
 pub(super) mod restarts;
 pub(super) mod rollback_config_missing;
+pub(super) mod rollback_unnoticed;
 pub(super) mod scale_overwritten;
 pub(super) mod scheduler_many_replicas;
 pub(super) mod server_stays_down;

@@ -81,9 +81,6 @@ pub(super) fn report<'f>(
         was_placeholder: was_stand_in(leak.name.as_deref(), context.text(exposure.span)),
         script_step: script_step(exposure, stack)
             .filter(|_| !is_encrypted && !is_only_for_script(exposure, stack, context)),
-        can_leave_git: exposure.section == Section::EnvFile
-            && !is_encrypted
-            && !is_outside_git(exposure, stack, context),
     };
 
     // A certain credential keeps the rule's level. A likely harmless value, such as a placeholder in a config, is info,

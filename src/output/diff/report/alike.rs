@@ -4,6 +4,7 @@ use indexmap::IndexMap;
 
 use crate::output::diff::View;
 use crate::output::diff::report::line::{EditLine, Mark};
+use crate::output::diff::report::routine;
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;
 use crate::output::diff::report::subject::ObjectKind;
@@ -27,6 +28,7 @@ pub(super) fn group<'a>(
         let mut rows = stack.rows.clone();
         if !view.shows_all() {
             rows.iter_mut().flat_map(|it| &mut it.edits).for_each(EditLine::keep_short_form);
+            routine::fold(&mut rows);
         }
         AlikeStacks { stacks: vec![stack], rows: merged(&rows) }
     });

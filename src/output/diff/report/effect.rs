@@ -191,6 +191,11 @@ impl Effect {
         self.template = self.template.replace("{will}", "would");
     }
 
+    /// Returns `{will}`, or "would" if the effect is conditional.
+    pub(super) fn auxiliary(&self) -> &'static str {
+        if self.template.contains("{will}") { "{will}" } else { "would" }
+    }
+
     /// Joins two effects on one service. The verdict counts the `main` one.
     pub(super) fn both(first: &Self, main: &Self) -> Self {
         let template = format!("{}, and {}", first.template, main.template);

@@ -18,6 +18,7 @@ mod old_rejection;
 mod old_tasks;
 mod problems;
 mod resolved;
+mod routine;
 mod rows;
 mod sections;
 mod stack;
@@ -224,6 +225,10 @@ impl<'a> DiffReport<'a> {
         closing.extend(simulated.iter().map(|(stack, it)| {
             format!("In {stack}, {}. Run `swarm-plan plan` for details.", it.block.message)
         }));
+        // So does an old error that the change doesn't touch. Its block would be the same in every report.
+        let (old_errors, shown): (Vec<_>, Vec<_>) = shown
+            .into_iter()
+            .partition(|(stack, it)| !view.shows_all() && it.is_untouched_error(stack, stacks));
         // Name the external objects and variables that the deploy did not need before.
         closing.extend(closing::needs(stacks));
         closing.extend(doubts.sentences(view.shows_all()));
@@ -231,7 +236,7 @@ impl<'a> DiffReport<'a> {
         // effect of this deploy.
         if !view.shows_all() {
             closing.extend(undeployed::sentences(&mentioned, &main_stacks));
-            closing.extend(untouched::rejections(change, policy));
+            closing.extend(untouched::sentences(&old_errors, change, policy));
             let exceeded_limits = change.all_gaps().exceeded_limits();
             let commands = change.gaps.unfollowed_deploys();
             let hiding =
@@ -276,8 +281,8 @@ fn shown_problems<'a>(
     ReportOptions { view, policy, .. }: ReportOptions,
 ) -> Vec<(&'a str, &'a Problem)> {
     if !view.shows_all() {
-        // The verdict names an unchanged stack that fails. If Docker rejects it, a closing sentence says why. Any other
-        // reason needs a block, for which there is room if nothing else is shown.
+        // The verdict names an unchanged stack that fails. If Docker rejects it, a closing sentence says why. For any
+        // other reason, there is room only if nothing else is shown.
         let has_room = !change.has_effect();
         let mut explained = IndexSet::new();
         problems.retain(|(stack, problem @ Problem { weight, .. })| {
@@ -291,7 +296,7 @@ fn shown_problems<'a>(
                 has_room
                     && !problem.rejects_untouched_stack()
                     && policy.rejects(*weight)
-                    && explained.len() < untouched::MAX_UNCHANGED_STACKS
+                    && explained.len() < untouched::MAX_STACKS
                     && explained.insert(*stack)
             }
         });
@@ -338,15 +343,15 @@ fn counted_findings<'a>(shown: &[(&str, &'a Problem)], policy: Policy) -> Vec<&'
 /// Sorts the passwords among `problems` by strength, so that a real token is not one of those that a block only counts.
 /// Other problems keep their places.
 fn with_urgent_passwords_first<'a>(
-    mut problems: Vec<(&'a str, &'a Problem, usize)>,
-) -> Vec<(&'a str, &'a Problem, usize)> {
+    mut problems: Vec<(&'a str, &'a Problem)>,
+) -> Vec<(&'a str, &'a Problem)> {
     let strength = |problem: &Problem| Some(problem.finding.as_ref()?.password()?.strength);
     let mut passwords: Vec<_> =
-        problems.iter().copied().filter(|(_, it, _)| strength(it).is_some()).collect();
+        problems.iter().copied().filter(|(_, it)| strength(it).is_some()).collect();
     passwords
-        .sort_by_key(|(_, it, _)| (it.block.is_existing, Reverse(it.block.severity), strength(it)));
+        .sort_by_key(|(_, it)| (it.block.is_existing, Reverse(it.block.severity), strength(it)));
 
-    let places = problems.iter_mut().filter(|(_, it, _)| strength(it).is_some());
+    let places = problems.iter_mut().filter(|(_, it)| strength(it).is_some());
     for (place, password) in places.zip(passwords) {
         *place = password;
     }
@@ -365,17 +370,10 @@ fn to_finding_blocks(
     let shows_all = options.view.shows_all();
     let has_several_stacks = problems.iter().any(|(stack, _)| *stack != problems[0].0);
 
-    let problems = if shows_all {
-        problems.iter().map(|&(stack, problem)| (stack, problem, 0)).collect()
-    } else {
-        with_urgent_passwords_first(old_rejection::folded(problems))
-    };
-    let blocks = problems.into_iter().map(|(stack, problem, omitted_others)| {
-        let mut block = FindingBlock {
-            stacks: vec![stack.to_owned()],
-            omitted_others,
-            ..problem.block.clone()
-        };
+    let problems =
+        if shows_all { problems.to_vec() } else { with_urgent_passwords_first(problems.to_vec()) };
+    let blocks = problems.iter().map(|&(stack, problem)| {
+        let mut block = FindingBlock { stacks: vec![stack.to_owned()], ..problem.block.clone() };
         // Without a file name, only the label tells the reader which stack is meant.
         if block.locations.is_empty() && has_several_stacks {
             block.message = format!("{stack}: {}", block.message);
@@ -395,6 +393,15 @@ fn to_finding_blocks(
     });
 
     let mut blocks = group_by_remedy(blocks, shows_all);
+    if !shows_all {
+        let is_password =
+            |problem: &Problem| problem.finding.iter().any(|it| it.password().is_some());
+        let passwords = problems.iter().filter(|(_, it)| is_password(it));
+        let password_rules: IndexSet<_> = passwords.map(|(_, it)| it.block.rule).collect();
+        for block in blocks.iter_mut().filter(|it| password_rules.contains(&it.rule)) {
+            block.keep_one_note_and_help();
+        }
+    }
     drop_repeated_notes(&mut blocks);
     old_rejection::suggest_listing(&mut blocks, stacks);
 

@@ -1,7 +1,7 @@
 //! Keeps a rejection that the base had too from hiding the change.
 //!
 //! People keep editing such files if a step that we don't know of completes them. The rows then say what the edits
-//! would do, and the old errors of a stack take one block.
+//! would do.
 
 use std::collections::BTreeMap;
 
@@ -97,26 +97,6 @@ impl Problem {
                 )
             })
     }
-}
-
-/// Keeps the first old rejection of each stack among the `problems`, and returns each problem with the number of others
-/// that it stands for.
-pub(super) fn folded<'a>(
-    problems: &[(&'a str, &'a Problem)],
-) -> Vec<(&'a str, &'a Problem, usize)> {
-    let mut kept: Vec<(&str, &Problem, usize)> = Vec::new();
-    let mut first_by_stack: BTreeMap<&str, usize> = BTreeMap::new();
-    for &(stack, problem) in problems {
-        if problem.is_old_rejection() {
-            let first = *first_by_stack.entry(stack).or_insert(kept.len());
-            if let Some((_, _, others)) = kept.get_mut(first) {
-                *others += 1;
-                continue;
-            }
-        }
-        kept.push((stack, problem, 0));
-    }
-    kept
 }
 
 /// Says how to declare what might complete the files of a stack that Docker still rejects, in the first of the `blocks`

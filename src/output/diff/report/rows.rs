@@ -22,6 +22,7 @@ use crate::output::diff::document::{DiffJson, JsonChange};
 use crate::output::diff::report::edits::{self, EditWriter};
 use crate::output::diff::report::effect::{Effect, EffectKind, replaces_tasks};
 use crate::output::diff::report::line::{EditLine, LineKind, Mark};
+use crate::output::diff::report::routine::RoutineRestart;
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
 use crate::output::diff::report::{ReportOptions, config_lines, unedited, written};
 use crate::output::diff::words;
@@ -42,12 +43,14 @@ pub(crate) struct Row {
     pub edits: Vec<EditLine>,
     /// Sentences below the edits.
     pub notes: Vec<String>,
+    /// Set if every deploy has this effect, and the change adds nothing to it.
+    pub(super) routine: Option<RoutineRestart>,
 }
 
 impl Row {
     pub(super) fn new(kind: ObjectKind, name: String, effect: Effect) -> Self {
         let (affected, edits, notes) = Default::default();
-        Self { kind, names: vec![name], effect, affected, edits, notes }
+        Self { kind, names: vec![name], effect, affected, edits, notes, routine: None }
     }
 
     /// Claims the usual effect of the edits for a file that Docker rejects on its own, such as one that a script merges
@@ -434,6 +437,10 @@ impl RowBuilder<'_> {
         }
         let mut affected = self.dependents.of(&change.name);
         affected.routes.retain(|route| !self.reviewed.review.adds_route(route));
+        // An address such as `${SERVER_NAME}` does not tell the reader which site is meant.
+        if !self.options.view.shows_all() {
+            affected.routes = affected.routes.iter().filter_map(|it| known_address(it)).collect();
+        }
         let callers = affected.callers.iter().map(|it| self.namespace().strip(it).to_owned());
         // A route to a path adds nothing if its whole host is named.
         let is_below_other = |route: &String| {
@@ -542,6 +549,12 @@ impl RowBuilder<'_> {
             }
         }
     }
+}
+
+/// Returns the address of a route without a path that has a variable. Returns `None` if its host has one.
+fn known_address(route: &str) -> Option<String> {
+    let host = route.split_once('/').map_or(route, |(host, _)| host);
+    [route, host].into_iter().find(|it| !it.contains("${")).map(str::to_owned)
 }
 
 /// Says which services get the requests of a route. One that keeps them is not said to lose them.

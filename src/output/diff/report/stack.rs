@@ -450,8 +450,9 @@ impl ComparedStack {
             *name = mask.message(stand_ins.service(name));
         }
 
-        for Row { effect, affected, edits, notes, .. } in &mut self.rows {
+        for Row { effect, affected, edits, notes, routine, .. } in &mut self.rows {
             texts.push(effect.template_mut());
+            texts.extend(routine.iter_mut().map(|it| &mut it.cause));
             texts.extend(affected.iter_mut().chain(notes));
             for line in edits {
                 line.rewrite_value(|it| mask.message(&stand_ins.in_value(it)));

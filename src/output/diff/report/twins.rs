@@ -65,6 +65,7 @@ fn worst_rows<'a>(all: impl Iterator<Item = &'a Row>) -> Vec<Row> {
         };
         if (row.effect.kind, !row.effect.fails) < (kept.effect.kind, !kept.effect.fails) {
             kept.effect = row.effect.clone();
+            kept.routine.clone_from(&row.routine);
         }
         if kept.edits.is_empty() {
             kept.edits.clone_from(&row.edits);

@@ -6,11 +6,11 @@ use indexmap::IndexSet;
 use swarm_plan_core::plan::diff::{Change, Outcome};
 use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_lint::analysis::gaps::GapKind;
-use swarm_plan_lint::deploy_tools::fresh_value::FreshValue;
 use swarm_plan_lint::masking::mask::Mask;
 use swarm_plan_project::deploy::outside_values::ReleaseVariable;
 
 use crate::output::diff::report::effect::{Effect, EffectKind};
+use crate::output::diff::report::routine::{self, RoutineRestart};
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;
 use crate::output::diff::report::subject::ObjectKind;
@@ -35,21 +35,20 @@ pub(super) fn add_fresh_restarts(
             continue;
         }
 
-        let source = match fresh {
-            FreshValue::Commit => "the commit",
-            FreshValue::Clock => "the time of the deploy",
-        };
         let restart = reviewed.plain_restart(&variable.service);
-        let effect = restart
-            .followed_by(",")
-            .because(&format!("{} is {source}", mask.redact(&variable.name)));
+        let cause = routine::cause(&mask.redact(&variable.name), fresh);
+        let effect = restart.followed_by(",").because(&cause);
         match rows.iter_mut().find(|it| it.is_of_service(&variable.service)) {
             Some(row) if row.effect.kind == EffectKind::Scales => {
                 row.effect = Effect::both(&row.effect, &effect);
             }
             Some(row) => row.effect = effect,
             None => {
-                rows.push(Row::new(ObjectKind::Service, mask.redact(&variable.service), effect));
+                let is_named = variable.is_of_database_or_job;
+                rows.push(Row {
+                    routine: Some(RoutineRestart { cause, is_named }),
+                    ..Row::new(ObjectKind::Service, mask.redact(&variable.service), effect)
+                });
             }
         }
     }
@@ -67,7 +66,7 @@ pub(super) fn possible_releases(
         .map(|it| ReleaseVariable {
             name: mask.redact(&it.name),
             service: mask.redact(&it.service),
-            fresh: it.fresh,
+            ..*it
         })
         .collect()
 }
@@ -86,21 +85,31 @@ pub(super) fn image_caveat(
     });
 
     // Without the row of a service, the verdict promises that none will restart.
-    let has_service_row = stacks.iter().any(|it| it.service_effects().next().is_some());
-    let variables = stacks.iter().flat_map(|stack| {
-        let all = stack.possible_releases.iter();
-        all.filter(|it| view.shows_all() || !has_service_row || concerns_change(it, stack))
-    });
-    let released = variable_caveat(variables);
-    released.into_iter().chain(rebuilt).reduce(|first, second| format!("{first} {second}"))
+    let effects = || stacks.iter().flat_map(ComparedStack::service_effects);
+    let has_service_row = effects().next().is_some();
+    let promises_restart = !view.shows_all() && effects().any(|it| it <= EffectKind::Restarts);
+
+    let is_worth_naming = |variable: &ReleaseVariable, stack: &ComparedStack| {
+        let seems_unchanged = !has_service_row || (stack.rows.is_empty() && !promises_restart);
+        view.shows_all()
+            || variable.fresh.is_some()
+            || seems_unchanged
+            || concerns_change(variable, stack)
+    };
+    let variables = stacks
+        .iter()
+        .flat_map(|stack| stack.possible_releases.iter().filter(|it| is_worth_naming(it, stack)));
+    // Beside a restart that the change causes, those of every deploy are only counted.
+    let (routine, possible): (Vec<_>, Vec<_>) =
+        variables.partition(|it| promises_restart && it.fresh.is_some());
+
+    let sentences = [routine::in_other_stacks(&routine), variable_caveat(&possible), rebuilt];
+    sentences.into_iter().flatten().reduce(|first, second| format!("{first} {second}"))
 }
 
-/// Whether a variable has to do with the change: it is new in each deploy, the change edits the image or a mounted file
-/// of its service, or a row says that this service keeps running.
+/// Whether the change edits the image or a mounted file of a variable's service, or a row says that it keeps running.
 fn concerns_change(variable: &ReleaseVariable, stack: &ComparedStack) -> bool {
-    variable.fresh.is_some()
-        || stack.with_edited_source.contains(&variable.service)
-        || stack.rows.is_empty()
+    stack.with_edited_source.contains(&variable.service)
         || stack.rows.iter().any(|it| it.is_of_service(&variable.service))
 }
 
@@ -124,9 +133,9 @@ pub(super) fn rebuilt_services<'a>(
 }
 
 /// Returns the sentence about the [`possible_releases`] of all stacks.
-fn variable_caveat<'a>(variables: impl Iterator<Item = &'a ReleaseVariable>) -> Option<String> {
+fn variable_caveat(variables: &[&ReleaseVariable]) -> Option<String> {
     let (services, names): (IndexSet<_>, IndexSet<_>) =
-        variables.map(|it| (&it.service, &it.name)).unzip();
+        variables.iter().map(|it| (&it.service, &it.name)).unzip();
     let services = join_at_most(&Vec::from_iter(services), MAX_NAMES, "and");
     let names = Vec::from_iter(names);
     let alternatives = join_at_most(&names, MAX_NAMES, "or");

@@ -1,40 +1,79 @@
-//! Says why Docker rejects a stack that the change does not touch, without taking the report over.
+//! Names the old errors that the change does not touch, without letting them take the report over.
 
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::format_count;
-use swarm_plan_lint::analysis::verdict::{Effect, Policy};
+use swarm_plan_lint::analysis::verdict::{Blame, Effect, Policy};
+use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-use crate::output::diff::report::{ComparedChange, Problem};
+use crate::output::diff::report::{ComparedChange, ComparedStack, Problem};
 
-/// The most unchanged stacks whose errors are shown.
-pub(super) const MAX_UNCHANGED_STACKS: usize = 3;
+/// The most stacks whose old errors are shown.
+pub(super) const MAX_STACKS: usize = 3;
 
 impl Problem {
     /// Whether it is a reason for which Docker rejects a stack that the change does not touch.
     pub(super) fn rejects_untouched_stack(&self) -> bool {
         !self.weight.is_of_change() && self.weight.effect() == Effect::Rejects
     }
+
+    /// Whether it is an error with which the stack of this `label` failed before, and which no edit comes near.
+    pub(super) fn is_untouched_error(&self, label: &str, stacks: &[ComparedStack]) -> bool {
+        let Some(finding) = &self.finding else { return false };
+        let failed_before = self.block.is_existing && self.weight.blame() <= Blame::Past;
+        if !failed_before || self.block.severity < Severity::Error {
+            return false;
+        }
+
+        let rows = stacks.iter().filter(|it| it.label == label).flat_map(|it| &it.rows);
+        let mut rows = rows.filter(|row| finding.services.iter().any(|it| row.is_of_service(it)));
+        // The row of a service whose new tasks fail needs the whole finding. Docker rejects a key whatever else is edited.
+        if self.weight.effect() != Effect::Rejects {
+            return rows.next().is_none();
+        }
+        let Some(key) = finding.names.keys.get(2) else { return true };
+        rows.flat_map(|it| &it.edits)
+            .all(|it| it.key.split(['.', ' ']).next() != Some(key.as_str()))
+    }
 }
 
-/// Returns a sentence with the first such reason for each stack, if the `policy` fails the command for it.
-pub(super) fn rejections(change: &ComparedChange, policy: Policy) -> Vec<String> {
-    let mut first_by_stack = IndexMap::new();
+/// Returns a sentence for each stack with such `errors`, and for each untouched stack whose rejection the `policy` fails
+/// the command for. Each error has the label of its stack.
+pub(super) fn sentences(
+    errors: &[(&str, &Problem)],
+    change: &ComparedChange,
+    policy: Policy,
+) -> Vec<String> {
+    let mut by_stack: IndexMap<_, Vec<_>> = IndexMap::new();
+    for &(stack, problem) in errors {
+        by_stack.entry(stack).or_default().push(problem);
+    }
     for (stack, problem) in change.problems() {
         if problem.rejects_untouched_stack() && policy.rejects(problem.weight) {
-            first_by_stack.entry(stack).or_insert(&problem.block);
+            by_stack.entry(stack).or_insert_with(|| vec![problem]);
         }
     }
 
-    let shown = first_by_stack.iter().take(MAX_UNCHANGED_STACKS).map(|(stack, block)| {
-        let place = block
-            .locations
-            .first()
-            .map_or_else(|| (*stack).to_owned(), |it| format!("{}:{}", it.path, it.line));
-        format!("Existing error: {} ({place}).", block.message)
-    });
-    let omitted = first_by_stack.len().saturating_sub(MAX_UNCHANGED_STACKS);
-    let others = (omitted > 0).then(|| {
-        format!("Docker rejects {} (-v says why).", format_count(omitted, "more unchanged stack"))
-    });
-    shown.chain(others).collect()
+    // Stacks that share a file have the same error.
+    let all: IndexSet<_> = by_stack.iter().map(|(stack, errors)| sentence(stack, errors)).collect();
+    let omitted = all.len().saturating_sub(MAX_STACKS);
+    let mut sentences: Vec<_> = all.into_iter().take(MAX_STACKS).collect();
+    if omitted > 0 {
+        let stacks = format_count(omitted, "more stack");
+        sentences.push(format!("Use -v for help, and for the existing errors in {stacks}."));
+    } else if let Some(last) = sentences.last_mut() {
+        last.push_str(" Use -v for help.");
+    }
+    sentences
+}
+
+/// Names the first of the `errors` of a `stack`, and counts the others.
+fn sentence(stack: &str, errors: &[&Problem]) -> String {
+    let block = &errors[0].block;
+    let location = block.locations.first();
+    let place = location.map_or_else(|| stack.to_owned(), |it| format!("{}:{}", it.path, it.line));
+    let others = match errors.len() - 1 {
+        0 => String::new(),
+        more => format!(", and {}", format_count(more, "more error")),
+    };
+    format!("Existing error: {} ({place}){others}.", block.message)
 }

@@ -107,7 +107,6 @@ fn timelines(plan: &Plan, entrances: &InboundRoutes, updates: &[&Update]) -> Vec
 
 impl ChartService {
     fn new(plan: &Plan, entrances: &InboundRoutes, update: &Update) -> Self {
-        let spec = plan.services[update.service].spec;
         let tracks = in_order_of_update(update);
 
         // A line that counts one task could just as well show it.
@@ -120,14 +119,12 @@ impl ChartService {
             downtime_of(entrances, plan, update)
                 .filter(|it| matches!(it, Downtime::StaleRoutes { .. }))
                 .map(|it| format!("Effect on clients: {it}.")),
-            wording::delay(spec),
-            wording::health(spec, update, plan.assumptions)
-                .filter(|_| entrances.of(spec).has_health_check == Some(true)),
         ];
+        let waits = wording::waits(plan, update, entrances);
         Self {
             title: plan.shown_name(update.service).to_owned(),
             tasks: tracks[..shown].iter().map(|it| Handover::of(update, it)).collect(),
-            notes: notes.into_iter().flatten().collect(),
+            notes: notes.into_iter().flatten().chain(waits).collect(),
         }
     }
 }

@@ -31,7 +31,11 @@ const andMore = (count) => (count > 0 ? make("p", { class: "soft" }, `and ${coun
 const card = (...children) => make("div", { class: "card" }, children);
 
 /** A table without its empty columns. On a narrow screen, the style shows each row as a block, with `data-label` before each cell. */
-function table(heads, rows) {
+const table = (heads, rows) => groupedTable(heads, [[null, rows]]);
+
+/** Like `table`, for `groups` of rows. Each is a heading, which can be `null`, and its rows. */
+function groupedTable(heads, groups) {
+  const rows = groups.flatMap(([, own]) => own);
   const cell = (content, column) => {
     const element = content instanceof HTMLTableCellElement ? content : make(column === 0 ? "th" : "td", column === 0 ? { scope: "row" } : null, content);
     if (heads[column]) element.dataset.label = heads[column];
@@ -40,7 +44,9 @@ function table(heads, rows) {
   const columns = [...heads.keys()].filter((at) => rows.some((row) => row[at]));
   return make("div", { class: "scroll" }, make("table", null,
     make("thead", null, make("tr", null, columns.map((at) => make("th", { scope: "col" }, heads[at])))),
-    make("tbody", null, rows.map((row) => make("tr", null, columns.map((at) => cell(row[at], at)))))));
+    groups.map(([heading, own]) => make("tbody", null,
+      heading === null ? null : make("tr", { class: "group" }, make("th", { scope: "rowgroup", colspan: columns.length }, breakable(heading))),
+      own.map((row) => make("tr", null, columns.map((at) => cell(row[at], at))))))));
 }
 
 /** A section that can be closed. The `hint` stands beside the title, and says what is inside. */

@@ -14,6 +14,7 @@ use quick_xml::escape::escape;
 use serde_json::{Value, json};
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::analysis::requests::InboundRoutes;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use termcolor::{NoColor, WriteColor};
 
@@ -28,6 +29,7 @@ use crate::output::swarm_report::SwarmSection;
 use crate::output::table::TableCell;
 use crate::output::{WIDTH, gaps};
 use crate::review::connections::Connections;
+use crate::review::forecast::{Downtime, downtime_of};
 use crate::review::reported_finding::DisprovedPart;
 use crate::review::simulation::SwarmPlan;
 use crate::review::single_points::SinglePoints;
@@ -123,6 +125,7 @@ pub(super) fn write(
         "verdict": verdict_word(conclusion.status.into()),
         "text": conclusion.verdict,
         "rejections": rejections,
+        "rejected_stacks": swarms.rejections().map(|it| it.name.as_str()).collect::<Value>(),
         "origin": origin,
     });
 
@@ -197,6 +200,7 @@ fn answer(
     let finished = plan.services.iter().filter(|it| plan.has_finished(it)).map(|it| it.name);
     json!({
         "one_shots": of_one_shots.map(|it| plan.services[it.service].name).collect::<Value>(),
+        "updates": update_texts(updated, planned.entrances),
         // How to color what goes wrong in the simulation: as a failure, or as a risk if it rests on a guess.
         "fault": verdict_word(planned.fault()),
         "hides_nodes": planned.hides_nodes(),
@@ -220,6 +224,24 @@ fn answer(
         "after_deploy": wording::after_deploy(planned.plan),
         "about_nodes": planned.assumed_nodes.map(|it| format!("Not checked: {}.", wording::unknown_nodes(it))),
     })
+}
+
+/// Returns what the timeline of each update needs to agree with the table of services, by the name of its service: the
+/// `outage` in words, the milliseconds for which it is `down`, and the `waits` that its duration includes.
+fn update_texts(plan: &Plan, entrances: &InboundRoutes) -> Value {
+    let texts = plan.updates.iter().map(|update| {
+        let outage = downtime_of(entrances, plan, update).filter(|_| !update.never_ends());
+        let down = match outage {
+            Some(Downtime::Whole(length)) => length,
+            Some(Downtime::UntilRefresh(length)) => Some(length),
+            _ => None,
+        };
+        let outage = outage.map(|it| it.to_string());
+        let waits: Vec<_> = wording::waits(plan, update, entrances).collect();
+        let texts = json!({ "outage": outage, "down_ms": down, "waits": waits });
+        (plan.services[update.service].name, texts)
+    });
+    texts.collect()
 }
 
 /// Returns the full name and the key of each service that has a placeholder, as its stack file has them.

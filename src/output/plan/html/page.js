@@ -45,7 +45,7 @@ function showPlan(main, plan, answer, gaps, state, signal, page) {
   const currentState = () => ({ swarm: state.swarm, stack, without: plan.what_if ? null : lost?.lost });
   const menu = plan.stacks && buildStackMenu(whole, select);
   const footer = make("footer", null, [`swarm-plan ${plan.version}`, page.summary.origin, plan.summary.left_out].filter(Boolean).join(" · "));
-  const unknown = [...page.unknown, ...unknownPartsOfLink(whole, state)];
+  const unknown = [...page.unknown, ...unknownPartsOfLink(whole, state, page.summary.rejected_stacks)];
   const notice = unknown.length ? make("p", { id: "unknown-link", class: "card", role: "status" }, withCode(unknown.join(" "))) : null;
   function draw() {
     for (const it of sections?.elements || []) it.remove();
@@ -101,16 +101,26 @@ function showPlan(main, plan, answer, gaps, state, signal, page) {
   if (linked) reveal(linked);
 }
 
-/** Returns a sentence for each name in the `state` of a link that the plan doesn't have, as after a node was renamed. */
-function unknownPartsOfLink({ plan, failures }, { stack, without, update }) {
+/**
+ * Returns a sentence for each name in the `state` of a link that the plan doesn't have, as after a node was renamed. Docker rejects the
+ * stacks with the `rejected` names.
+ */
+function unknownPartsOfLink({ plan, failures }, { stack, without, update }, rejected) {
   const sentences = [];
-  if (stack && !(plan.stacks ?? [plan.stack]).includes(stack)) sentences.push(`This plan has no stack \`${stack}\`, so the page shows ${plan.stacks ? "all stacks" : plan.stack}.`);
+  if (stack && !(plan.stacks ?? [plan.stack]).includes(stack)) {
+    const shown = plan.stacks ? "all stacks" : plan.stack;
+    sentences.push(rejected.includes(stack) ? `Docker rejects the stack \`${stack}\`, so it has no plan. The page shows its errors, and the plan of ${plan.stacks ? "the other stacks" : shown}.`
+      : `This plan has no stack \`${stack}\`, so the page shows ${shown}.`);
+  }
   if (without && !failures.some((it) => it.lost === without)) {
     const isKnown = plan.nodes.some((it) => it.name === without) || plan.failures.some((it) => it.lost === without);
     const cause = isKnown ? `The failure of \`${without}\` is not a scenario of this page` : `This plan has no node \`${without}\``;
     sentences.push(`${cause}, so the page shows the swarm ${plan.what_if ? scenarioName(plan.what_if) : "without a failure"}.`);
   }
-  if (update && !plan.update.some((it) => it.service === update)) sentences.push(`This plan has no update of \`${update}\`.`);
+  if (update && !plan.update.some((it) => it.service === update)) {
+    const owner = plan.services.some((it) => it.name === update) ? null : rejected.find((it) => update.startsWith(`${it}_`));
+    sentences.push(`This plan has no update of \`${update}\`${owner ? `, because Docker rejects the stack \`${owner}\`` : ""}.`);
+  }
   return sentences;
 }
 
@@ -176,7 +186,9 @@ window.addEventListener("beforeprint", () => {
     make("b", { class: it.verdict }, SIGNS[it.verdict]), ` ${it.name}${it.answer ? "" : ": cannot be deployed"}`);
     main.replaceChildren(...top, ...(swarms.length > 1 ? [make("nav", { class: "bar" }, `${swarms.length} swarms:`, swarms.map(button))] : []));
     const index = planned.indexOf(swarm);
-    const unknown = state.swarm && swarm !== swarms[state.swarm - 1] ? [`This page has no plan of a swarm \`${state.swarm}\`, so it shows that of ${swarm.name}.`] : [];
+    const linked = swarms[state.swarm - 1];
+    const cause = linked ? `Docker rejects ${linked.name}, so its swarm has no plan. The page` : `This page has no plan of a swarm \`${state.swarm}\`, so it`;
+    const unknown = state.swarm && swarm !== linked ? [`${cause} shows that of ${swarm.name}.`] : [];
     showPlan(main, plans[index], swarm.answer, gaps[index], { ...state, swarm: numberOf(swarm) }, listeners.signal, { ...page, unknown });
   }
   function go(state) {

@@ -113,23 +113,29 @@ const reportCell = ({ text, verdict, facts, mark }) => make("span", null, make("
  * The table of the terminal, or the tasks and their nodes after the failure `lost`. The notes are about the whole swarm, so a single
  * stack gets only the usual update method.
  */
-function servicesSection({ answer, stack, isLarge, includes, named, scenarioOf }, lost) {
+function servicesSection({ answer, stack, isLarge, includes, service, named, namedByKey, scenarioOf }, lost) {
   const rows = answer.rows.filter(([name]) => includes(name.text));
   if (!rows.length) return null;
   const heads = answer.heads.map((it) => it.toLowerCase());
+  // The order of updates starts anew in each stack, so several stacks get a heading each, as in the terminal.
+  const byStack = [...grouped(rows, ([name]) => service(name.text).stack)];
+  const hasHeadings = byStack.length > 1;
+  /** Lays out the `cells` that each row has after its name. */
+  const layOut = (titles, cells) => groupedTable(titles, byStack.map(([own, them]) => [hasHeadings ? own ?? "other services" : null,
+    them.map((row) => [(hasHeadings ? namedByKey : named)(row[0].text), ...cells(row).map(reportCell)])]));
   function ofDeploy() {
     const notes = (stack === null ? answer.notes : [answer.method].filter(Boolean)).map((it) => make("p", null, withCode(it)));
-    return [table(heads, rows.map(([name, ...cells]) => [named(name.text), ...cells.map(reportCell)])), notes];
+    return [layOut(heads, (row) => row.slice(1)), notes];
   }
   // No update is simulated on the remaining nodes, so those columns are left out.
   function ofFailure() {
     const hits = new Map(Object.entries(scenarioOf(lost).rows));
-    const row = ([name, tasks, nodes]) => {
+    const cells = ([name, tasks, nodes]) => {
       const [tasksAfter, nodesAfter] = hits.get(name.text) ?? [tasks, answer.finished.services.includes(name.text) ? answer.finished.cell : nodes];
       // Without an inventory, the last column has what a service needs from a node.
-      return [named(name.text), ...[tasks, tasksAfter, answer.hides_nodes ? nodes : nodesAfter].map(reportCell)];
+      return [tasks, tasksAfter, answer.hides_nodes ? nodes : nodesAfter];
     };
-    return table([heads[0], "tasks before", scenarioName(lost), answer.hides_nodes ? heads[2] : "nodes after"], rows.map(row));
+    return layOut([heads[0], "tasks before", scenarioName(lost), answer.hides_nodes ? heads[2] : "nodes after"], cells);
   }
   return section({ id: "services", title: "Services", hint: isLarge && `all ${rows.length} in one table`, isOpen: !isLarge }, card(lost ? ofFailure() : ofDeploy()));
 }

@@ -128,18 +128,33 @@ function course(update, name) {
     key("background:var(--new)", "new version"), update.duration_ms === null ? key(stripes("--bad"), "waits forever") : null)] };
 }
 
+/**
+ * Returns the time in which a service is down as `[from, until]`, or `null`. It has the length that the table of services gives.
+ * Clients lose a task once it starts stopping, and a proxy finds the new one late, so that is longer than the time without a task.
+ */
+function downPeriod({ steps, down_ms }) {
+  if (down_ms === null) return null;
+  const lastStop = steps.findIndex((it) => it.running === 0);
+  const back = steps.find((it, at) => at > lastStop && it.what === "runs")?.at_ms ?? 0;
+  const from = Math.max(0, back - down_ms);
+  return [from, from + down_ms];
+}
+
 /** Draws the updates of one deploy on a common time axis. Returns `null` for fewer than two. */
 function together(all, shown) {
   const isDeploy = all.some((it) => it.deploy);
   const updates = all.filter((it) => it.deploy === isDeploy);
   if (updates.length < 2) return null;
-  const end = Math.max(1, ...updates.map((it) => it.duration_ms ?? it.steps.at(-1)?.at_ms ?? 0));
+  const end = Math.max(1, ...updates.flatMap((it) => [it.duration_ms ?? it.steps.at(-1)?.at_ms ?? 0, downPeriod(it)?.[1] ?? 0]));
   const percent = (at) => `${(at / end) * 100}%`;
   const lane = (update) => {
     const done = update.duration_ms === null ? Infinity : update.steps.findLast((it) => it.what === "runs")?.at_ms;
-    const phases = [{ at_ms: 0, running: update.running }, ...update.steps]
-      .map((it) => ({ from: it.at_ms, color: it.running === 0 ? "bad" : it.at_ms >= done ? "new" : "old" }))
-      .filter((it, at, them) => it.color !== them[at - 1]?.color);
+    const down = downPeriod(update);
+    // Each phase covers the earlier ones from its start on.
+    const phases = down ? [{ from: 0, color: "old" }, { from: down[0], color: "bad" }, { from: down[1], color: "new" }]
+      : [{ at_ms: 0, running: update.running }, ...update.steps]
+        .map((it) => ({ from: it.at_ms, color: it.running === 0 ? "bad" : it.at_ms >= done ? "new" : "old" }))
+        .filter((it, at, them) => it.color !== them[at - 1]?.color);
     return make("div", { class: "area lane" }, phases.map(({ from, color }) => make("i", { style: `left:${percent(from)};right:0;height:100%;background:var(--${color})` })));
   };
   // Requests can fail while tasks run, at a time that depends on the proxy.
@@ -150,14 +165,23 @@ function together(all, shown) {
     outages.length ? make("ul", { class: "outages" }, outages) : null,
     make("div", { class: "course" }, updates.map((it) => [make("span", null, breakable(shown(it.service))), lane(it)]), make("span"),
       make("div", { class: "axis", "aria-hidden": "true" }, [...ticks(end), end].map((at) => make("span", { style: `left:${percent(at)}` }, time(at))))),
-    make("p", { class: "legend" }, key("old", "updating"), key("bad", "down"), key("new", "updated")));
+    make("p", { class: "legend" }, key("old", "updating"), key("bad", "down"), key("new", "updated")),
+    make("p", { class: "legend" }, "After its last task is replaced, an update still waits for its delay and its monitor time."));
+}
+
+/** Explains the parts of an update's duration and of its outage in which the timeline shows no event. */
+function durationNote({ steps, duration_ms, waits, down_ms }) {
+  const rest = duration_ms === null ? 0 : duration_ms - (steps.at(-1)?.at_ms ?? duration_ms);
+  const sentences = [...waits, rest > 0 && `The duration includes the last ${time(rest)}, in which Swarm only waits and monitors the new tasks.`,
+    down_ms !== null && "Requests can already fail while the old task is stopping."].filter(Boolean);
+  return sentences.length ? make("p", { class: "legend waits" }, make("span", null, sentences.join(" "))) : "";
 }
 
 /** Builds the section of the updates. Returns its `element`, which can be `null`, and `show`, which opens a service's timeline at a time in milliseconds. */
 function buildUpdates({ plan, answer, stack, own, named, shown, FAULT }) {
   const MOST = 300;
   // A migration or a cron job is never down, so it gets no timeline.
-  const updates = own(plan.update).filter((it) => !answer.one_shots.includes(it.service));
+  const updates = own(plan.update).filter((it) => !answer.one_shots.includes(it.service)).map((it) => ({ ...it, ...answer.updates[it.service] }));
   const stuck = updates.filter((it) => it.duration_ms === null).length;
   const cards = new Map(updates.slice(0, MOST).map((it) => {
     // The simulation assumes that the tasks work, so nothing is green if they don't.
@@ -168,7 +192,7 @@ function buildUpdates({ plan, answer, stack, own, named, shown, FAULT }) {
       make("summary", null, make("b", null, named(it.service)), make("span", { class: "soft" }, ` · ${it.order}, ${plural(it.at_once, "task")} at a time · `),
         make("b", { class: it.min_running === 0 ? "bad" : it.min_running < it.running ? "doubtful" : "good" },
           it.min_running === 0 ? "all tasks stop" : `at least ${it.min_running} of ${it.running} running`), ", ",
-        it.requests?.text ? make("b", { class: "doubtful" }, `${it.requests.text}, `) : null,
+        it.outage ? make("b", { class: "doubtful" }, `${it.outage}, `) : null,
         it.duration_ms === null ? make("b", { class: "bad" }, "cannot finish") : `takes about ${time(it.duration_ms)}`,
         fails && it.duration_ms !== null ? make("b", { class: "doubtful" }, ", once its problems are fixed") : null),
       it.dead_ends.filter((end, at, all) => all.findIndex((other) => other.text === end.text) === at).map((end) =>
@@ -177,7 +201,7 @@ function buildUpdates({ plan, answer, stack, own, named, shown, FAULT }) {
     const fill = () => {
       if (!timeline) {
         timeline = course(it, shown(it.service));
-        details.append(...timeline.parts.filter(Boolean), it.crash.text ? make("p", { class: "legend" }, make("span", null, withCode(it.crash.text))) : "");
+        details.append(...timeline.parts.filter(Boolean), durationNote(it), it.crash.text ? make("p", { class: "legend" }, make("span", null, withCode(it.crash.text))) : "");
       }
       return timeline;
     };

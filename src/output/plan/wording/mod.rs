@@ -38,8 +38,8 @@ pub(super) use tasks::{
     loses_data, new_nodes, node_names, nodes_of, placement, replaces, running, targets, times,
 };
 pub(super) use update::{
-    assumed, change, crash, crash_result, dead_end, dead_ends, delay, health, job, pace, place,
-    staying_up, unhealthy_result, updates_server,
+    assumed, change, crash, crash_result, dead_end, dead_ends, job, pace, place, staying_up,
+    unhealthy_result, updates_server, waits,
 };
 pub(super) use verdict::{
     Phrase, PlanConclusion, answer, can_use_spare_node, changed, down_nodes_clause,

@@ -39,9 +39,21 @@ pub(in crate::output::plan) fn pace(update: &Update) -> String {
 /// Swarm's default for `monitor`, in milliseconds.
 const MONITOR: u64 = 5_000;
 
+/// Explains the waits that the duration of an update includes, as far as they differ from Swarm's defaults.
+pub(in crate::output::plan) fn waits(
+    plan: &Plan,
+    update: &Update,
+    entrances: &InboundRoutes,
+) -> impl Iterator<Item = String> {
+    let spec = plan.services[update.service].spec;
+    let has_health_check = entrances.of(spec).has_health_check == Some(true);
+    let health = health(spec, update, plan.assumptions).filter(|_| has_health_check);
+    delay(spec).into_iter().chain(health)
+}
+
 /// Describes the delay between tasks and the monitoring period, which Swarm extends to outlast the
 /// delay. Returns `None` for the defaults.
-pub(in crate::output::plan) fn delay(spec: &ServiceSpec) -> Option<String> {
+fn delay(spec: &ServiceSpec) -> Option<String> {
     let config = spec.update_config.as_ref()?;
     let millis = |nanos: i64| u64::try_from(nanos).unwrap_or_default() / 1_000_000;
     let delay = millis(config.delay);
@@ -60,11 +72,7 @@ pub(in crate::output::plan) fn delay(spec: &ServiceSpec) -> Option<String> {
 }
 
 /// Explains when a new task counts as running, if a health check delays that.
-pub(in crate::output::plan) fn health(
-    spec: &ServiceSpec,
-    update: &Update,
-    assumptions: Assumptions,
-) -> Option<String> {
+fn health(spec: &ServiceSpec, update: &Update, assumptions: Assumptions) -> Option<String> {
     let check = spec.task_template.container_spec.healthcheck.as_ref();
     let start = if check.is_some_and(|it| !it.test.is_empty()) {
         usual(spec, assumptions).start

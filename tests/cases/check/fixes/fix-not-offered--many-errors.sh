@@ -9,6 +9,7 @@ services:
     environment: {DB_PASSWORD: Hq4-zLm82TxB, MAIL_PASSWORD: Vq7mZ2xLp9Rt, API_TOKEN: k8Jw2mQz71pX}
 END
 commit
-run check; says 'check --new'; says '--unsafe-fixes. to fix 1 problem'
+run check; says '--unsafe-fixes. to fix 1 problem'
+run check -v; says 'check --new'
 run check --fix; says '1 more with'
 run check --fix --unsafe-fixes; says 'fixed 1 problem'

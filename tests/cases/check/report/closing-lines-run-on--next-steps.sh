@@ -1,4 +1,4 @@
-# A report ends with at most two next steps: one correction, and one command for all fixes.
+# A report ends with one next step: a correction, or else one command for all fixes. `-v` has the others.
 . "$LIB/lib.sh"
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 put stack.yml <<'END'
@@ -11,7 +11,8 @@ services:
       API_TOKEN: Zk4pW9sQ2mXv7LcT3b
 END
 commit
-run check; says 'check --fix --unsafe-fixes. to fix .*check --new'
+run check; says 'check --fix --unsafe-fixes. to fix'; lacks 'check --new'
+run check -v; says 'check --fix --unsafe-fixes[^`]*. to fix .*check --new'
 
 put api.dev.yml <<'END'
 services:
@@ -26,6 +27,6 @@ services:
 END
 run check
 says 'remove api\.dev\.yml. to stop checking it\. This does not delete the file\.'
-says 'check --fix. to fix [0-9]+ problems?\. Add .--unsafe-fixes. to fix more, then review the changes\.'
-lacks 'check --new'
+lacks 'check --fix|check --new'
 run check -v; says 'check --new'
+says 'check --fix[^`]*. to fix [0-9]+ problems?\. Add .--unsafe-fixes. to fix more, then review the changes\.'

@@ -14,8 +14,8 @@ END
 echo 'docker stack deploy -c stack.yml shop' | put deploy.sh
 export COLUMNS=80
 run check; says '✗ 1 error'; once 'swarm-plan '; lacks THE_VERY_LAST
-says 'Not checked: external secrets and placement \(use --live\) and 4 variables \(--env-file\)'
+says 'Not checked: your swarm.s external secrets \(use --live\) and 5 more inputs \(use -v\)'
 gaps=$(sed -n '/^Not checked:/,$p' <<< "$out")
 [ "$(wc -l <<< "$gaps")" = 4 ] || fail 'the closing paragraph does not have four lines'
 ! grep -E '.{81}' <<< "$gaps" || fail 'a line is too long'
-run check -v; says 'THE_VERY_LAST.*given.*check --fix.*swarm-plan rules'
+run check -v; says placement; says '--env-file'; says 'THE_VERY_LAST.*given.*check --fix.*swarm-plan rules'

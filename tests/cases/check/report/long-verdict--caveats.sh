@@ -11,5 +11,5 @@ volumes: {data: {}}
 END
 commit
 run check -v; says 'assumed one node'
-run check; says 'inspect. will show POSTGRES_PASSWORD'; says 'Not checked: your nodes'
+run check; says 'inspect. will show POSTGRES_PASSWORD'; says 'Not checked: [0-9] inputs? from outside'
 out=$(grep 'no errors or warnings' <<< "$out"); lacks 'POSTGRES_PASSWORD|assumed|images'

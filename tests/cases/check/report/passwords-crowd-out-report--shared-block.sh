@@ -21,13 +21,12 @@ volumes:
 END
 run check; exits 1
 says 'error: .POSTGRES_PASSWORD. contains a secret in plain text \(12 characters\), and so do 2 more variables'
-says 'note: For .POSTGRES_PASSWORD.: An existing database ignores a new value'
+says 'note: [^=]*For .POSTGRES_PASSWORD.: An existing database ignores a new value'
 says '2\. replace .POSTGRES_PASSWORD. with .POSTGRES_PASSWORD_FILE: '
-says 'or at least keep api\.env out of Git, once'
 says 'also: api\.env:1 \(PAYMENT_API_KEY\) shop\.yml:11 \(SMTP_PASSWORD\)'
 says 'error: .DB_URL. contains a password in plain text \(12 characters\) -->'
 run check -v; lacks 'more variables'; says 'with .POSTGRES_PASSWORD_FILE: /run/secrets/shop_db_postgres_password.'
-says '3\. remove .SMTP_PASSWORD.'
+says '3\. remove .SMTP_PASSWORD.'; says 'or at least keep this env file out of Git, once'
 
 for number in 1 2 3 4 5 6 7 8 9; do echo "SHOP${number}_PASSWORD=Bd8-ryJ53gX$number"; done >> api.env
 run check; says 'and so do 11 more variables'; says 'SHOP7_PASSWORD\) and 2 more \(--show problems'

@@ -12,4 +12,5 @@ docker stack deploy -c stack.yml shop
 END
 commit
 sed -i 's/web:1.4/web:1.5/' stack.yml
-run diff HEAD; says 'defined twice'; lacks 'rewritten-by'
+run diff HEAD; says 'defined twice'
+run diff HEAD -v; says 'defined twice'; lacks 'rewritten-by'

@@ -1,4 +1,4 @@
-# Stacks with the same old error share a block, and one help has the command that lists each of them.
+# Each stack with an old error takes one line. `-v` has the command that lists each of them.
 . "$LIB/lib.sh"
 for name in shop blog wiki; do
   put "$name.yml" <<END
@@ -12,5 +12,7 @@ END
 done
 commit
 sed -i 's/web:1.4/web:1.5/' shop.yml blog.yml wiki.yml
-run diff HEAD; exits 1; once 'error:'; once 'if your deploy adds'; says 'also:'
+run diff HEAD; exits 1; lacks 'help:'
+for name in shop blog wiki; do once "($name.yml:4)"; done
+run diff HEAD -v; says 'if your deploy adds'
 for name in shop blog wiki; do once "-c $name.yml NAME"; done

@@ -12,4 +12,5 @@ docker stack deploy -c stack.yml shop
 END
 commit
 sed -i 's/web:1.4/web:1.5/' stack.yml
-run diff HEAD; exits 1; says 'web would restart with downtime'; once 'error:'; says '1 more error'; says 'rewritten-by'
+run diff HEAD; exits 1; says 'web would restart with downtime'; once 'error:'; says '1 more error'
+run diff HEAD -v; says 'rewritten-by'

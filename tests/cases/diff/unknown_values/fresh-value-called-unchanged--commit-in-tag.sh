@@ -10,7 +10,8 @@ expect_restarts() {
     commit
     run diff HEAD --exit-code; exits 0; says 'no changes, unless TAG'
     sed -i 's/replicas: 8/replicas: 1/' stack.yml
-    run diff HEAD; says 'api and worker will restart, because TAG is the commit'; says 'cache will scale from 8 to 1'
+    run diff HEAD; says '2 other services will restart on every deploy, because TAG is the commit'; says 'cache will scale from 8 to 1'
+    run diff HEAD -v; says 'api and worker will restart, because TAG is the commit'
     git checkout -q stack.yml
 }
 put deploy.sh <<'END'

@@ -18,7 +18,7 @@ volumes: {data: {}}
 commit({"deploy.sh": DEPLOY, "stack.yml": STACK, "nodes.yml": "nodes: {m1: {role: manager}}\n"})
 Path("stack.yml").write_text(STACK.replace("1.0", "1.1").replace("7.2", "7.4").replace(":16", ":17"))
 report = subprocess.run([sys.argv[1], "diff", "HEAD", "--show", "updates"], capture_output=True, text=True, check=False).stdout
-duration = re.findall(r"3 tasks.*stop-first, (\d+ min)", report)[0]
+duration = re.findall(r"3 tasks.*stop-first, (\d+m\d*s?)", report)[0]
 down = re.findall(r"down for \w+", report)[0]
 
 window = Window()

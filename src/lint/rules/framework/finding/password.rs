@@ -15,8 +15,6 @@ pub struct ExposedPassword {
     pub strength: PasswordStrength,
     /// Whether a baseline of an earlier release can have it as a placeholder.
     pub was_placeholder: bool,
-    /// Whether its help offers to keep its env file out of Git.
-    pub can_leave_git: bool,
     /// The step of its help that names the scripts which still read it.
     pub script_step: Option<String>,
 }

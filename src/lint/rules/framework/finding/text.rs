@@ -22,6 +22,8 @@ pub struct Note<'a> {
 pub enum NoteRole {
     /// An explanation that compact reports omit.
     Background,
+    /// A fact that nobody acts on, which reports for people show only with `-v`.
+    Detail,
     /// A fact that every report needs, such as an assumption.
     Essential,
     /// The essential note that Docker will only reject the deploy if the previous version is deployed.

@@ -6,7 +6,7 @@ use swarm_plan_core::stack::problem::{Problem, Step};
 use swarm_plan_core::stack::refused::Refused;
 use swarm_plan_core::value::release::Release;
 
-use crate::rules::framework::finding::{Finding, Stated};
+use crate::rules::framework::finding::{Finding, NoteRole, Stated};
 
 /// Adds notes to the finding for a `problem` that the loader has found: how far the deploy gets before it fails, and
 /// the error that Docker prints. Does nothing if Docker accepts the problem.
@@ -39,12 +39,13 @@ pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Finding<Stated>)
         Step::Read | Step::File(..) | Step::Image => format!("{docker} will reject the file."),
         Step::Networks => format!("{deploy} will fail before it creates anything."),
         Step::Secrets | Step::Configs | Step::Services => {
-            format!(
-                "{deploy} will fail before it updates any service, but might create networks first."
-            )
+            format!("{deploy} will fail before it updates any service.")
         }
         Step::Manager => format!("{deploy} will fail, and might leave the stack partly updated."),
     });
+    if matches!(refusal.step, Step::Secrets | Step::Configs | Step::Services) {
+        finding.add_note(NoteRole::Detail, "It might create networks first.".to_owned());
+    }
     if let Some(error) = error(problem) {
         finding.quote_docker(error);
     }

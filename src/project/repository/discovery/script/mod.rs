@@ -14,6 +14,7 @@ mod document;
 pub(super) mod fill_steps;
 pub(super) mod gitlab;
 pub(super) mod hosted_job;
+mod job_end;
 mod just;
 mod komodo;
 pub(super) mod make;

@@ -26,8 +26,8 @@ use crate::repository::discovery::script::scope::{
 };
 use crate::repository::discovery::script::written::OverwrittenVariables;
 use crate::repository::discovery::script::{
-    ansible, build_action, flag, hosted_job, may_write, mentions_removal, portainer, scalar, start,
-    starts,
+    ansible, build_action, flag, hosted_job, job_end, may_write, mentions_removal, portainer,
+    scalar, start, starts,
 };
 use crate::repository::discovery::shell::{
     FileEdit, ProgramOutput, RunState, ShellInterpreter, ShellState,
@@ -124,6 +124,7 @@ fn read_jobs(
     let mut reader = Reader::new(world, &script.path, &pipeline.sources, facts);
     for job in &pipeline.jobs {
         reader.facts.begin_run(format!("{} {}", script.path, job.name));
+        let earlier_deploys = reader.facts.deploys.len();
         for (number, variables) in job.variants.iter().enumerate() {
             let mut state = start(&script.path);
             state.folders = vec![String::new()].into();
@@ -136,6 +137,10 @@ fn read_jobs(
                 reader.script(&lines.iter().collect::<Vec<_>>(), &scope);
             }
         }
+
+        // A failure of `after_script` does not fail the job, so nothing there can check a deploy.
+        let [main_script, _] = &job.scripts;
+        reader.record_end_of_job(earlier_deploys, || vec![job_end::joined(main_script)]);
     }
 }
 
@@ -389,6 +394,7 @@ impl<'r, 't> Reader<'r, 't> {
                 self.facts.begin_run(format!("{} {key}", self.path));
                 self.trail = RunState::default();
             }
+            let earlier_deploys = self.facts.deploys.len();
             match entry.node.as_text() {
                 Some(command)
                     if command.contains('\n') && ansible::runs_without_shell(name, key) =>
@@ -401,6 +407,25 @@ impl<'r, 't> Reader<'r, 't> {
                 }
                 _ => self.child(index, &entry.node, scope, key),
             }
+
+            // Drone and Woodpecker have one job in a file, and its `steps` are at the top level.
+            let is_job = match self.route.len() {
+                0 => key == "steps",
+                1 => name == "jobs",
+                _ => false,
+            };
+            if is_job && self.path.starts_with('.') {
+                self.record_end_of_job(earlier_deploys, || job_end::scripts_of_steps(&entry.node));
+            }
+        }
+    }
+
+    /// Marks the deploys with which the job that was just read ends. `scripts` returns those of its steps, and the first
+    /// `earlier_deploys` belong to other jobs.
+    fn record_end_of_job(&mut self, earlier_deploys: usize, scripts: impl FnOnce() -> Vec<String>) {
+        let deploys = &mut self.facts.deploys[earlier_deploys..];
+        if !deploys.is_empty() && !job_end::has_separate_watch(self.sources) {
+            job_end::mark_last_deploys(self.world.tree, self.path, &scripts(), deploys);
         }
     }
 

@@ -1,0 +1,93 @@
+//! Counts the services that restart on every deploy, as with `image: app:${TAG}` if `TAG` is the commit.
+//!
+//! Their names would be the same in each report, and would hide the services that the change is about.
+
+use indexmap::IndexSet;
+use swarm_plan_core::plural::format_count;
+use swarm_plan_lint::deploy_tools::fresh_value::FreshValue;
+use swarm_plan_project::deploy::outside_values::ReleaseVariable;
+
+use crate::output::diff::report::effect::{Effect, EffectKind};
+use crate::output::diff::report::rows::Row;
+use crate::output::diff::report::subject::ObjectKind;
+use crate::review::text::{join_abbreviated, join_with_and};
+
+/// Why a service restarts whatever the commit has changed.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct RoutineRestart {
+    /// A clause such as "TAG is the commit".
+    pub cause: String,
+    /// Whether a count still names the service, as it does a database or a job.
+    pub is_named: bool,
+}
+
+/// Says why a `variable` has a new value in each deploy.
+pub(super) fn cause(variable: &str, fresh: FreshValue) -> String {
+    match fresh {
+        FreshValue::Commit => format!("{variable} is the commit"),
+        FreshValue::Clock => format!("{variable} is the time of the deploy"),
+    }
+}
+
+/// Replaces the `rows` of one stack that only show such restarts with one that counts them.
+pub(super) fn fold(rows: &mut Vec<Row>) {
+    let is_routine =
+        |row: &Row| row.routine.is_some() && row.edits.is_empty() && row.notes.is_empty();
+    let is_restart = |row: &Row| row.effect.kind == EffectKind::Restarts;
+    // A row that counts one service could as well name it.
+    if rows.iter().filter(|it| is_routine(it) && is_restart(it)).count() < 2 {
+        return;
+    }
+
+    let folded: Vec<_> = rows.extract_if(.., |it| is_routine(it)).collect();
+    let causes = folded.iter().flat_map(|it| &it.routine).map(|it| it.cause.as_str());
+    let (restarts, jobs): (Vec<_>, Vec<_>) = folded.iter().partition(|it| is_restart(it));
+    let named = restarts.iter().filter(|row| row.routine.as_ref().is_some_and(|it| it.is_named));
+    let named: Vec<_> = named.flat_map(|it| &it.names).collect();
+    let jobs: Vec<_> = jobs.iter().flat_map(|it| &it.names).collect();
+
+    let will = folded[0].effect.auxiliary();
+    let reruns = if jobs.is_empty() {
+        String::new()
+    } else {
+        format!(" and {} {will} run again,", join_with_and(&jobs))
+    };
+    let text = format!(
+        "{will} restart on every deploy{},{reruns} because {}",
+        including(&named),
+        distinct(causes)
+    );
+
+    let has_other_service = rows.iter().any(|it| it.kind == ObjectKind::Service);
+    let count =
+        format_count(restarts.len(), if has_other_service { "other service" } else { "service" });
+    rows.push(Row::new(ObjectKind::Service, count, Effect::new(EffectKind::Restarts, text)));
+}
+
+/// Returns the sentence about such restarts in the stacks that have no rows. `variables` are those that cause them.
+pub(super) fn in_other_stacks(variables: &[&ReleaseVariable]) -> Option<String> {
+    let causes: Vec<_> =
+        variables.iter().filter_map(|it| Some(cause(&it.name, it.fresh?))).collect();
+    let causes = distinct(causes.iter().map(String::as_str));
+    let services: IndexSet<_> = variables.iter().map(|it| &it.service).collect();
+    let named = variables.iter().filter(|it| it.is_of_database_or_job).map(|it| &it.service);
+    let named = including(&Vec::from_iter(named.collect::<IndexSet<_>>()));
+
+    match Vec::from_iter(services)[..] {
+        [] => None,
+        [only] => Some(format!("Also, {only} will restart on every deploy, because {causes}.")),
+        ref several => Some(format!(
+            "In other stacks, {} will restart on every deploy{named}, because {causes}.",
+            format_count(several.len(), "service")
+        )),
+    }
+}
+
+/// Returns a phrase such as ", including db", or an empty string.
+fn including(names: &[&String]) -> String {
+    if names.is_empty() { String::new() } else { format!(", including {}", join_with_and(names)) }
+}
+
+fn distinct<'a>(causes: impl Iterator<Item = &'a str>) -> String {
+    join_abbreviated(&Vec::from_iter(causes.collect::<IndexSet<_>>()))
+}
