@@ -48,8 +48,8 @@ fn unread_files_are_named_and_the_limits_are_counted() {
     ]);
     let report = folder.run("check").out;
     let expected = [
-        "Not checked: the skipped file live.yml (an override file, but no deploy command shows its base file) \
-         and 51 more inputs (use -v).",
+        "Not checked: the skipped file live.yml (an override file, but no deploy command shows its base file), \
+         your swarm's external secrets (use --live) and 50 more inputs (use -v).",
         "If you deploy live.yml, run `swarm-plan add -c stack.yml -c live.yml NAME`.",
         "✓ no problems found in stack.yml",
     ];

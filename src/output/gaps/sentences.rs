@@ -85,7 +85,8 @@ fn place(kind: GapKind) -> Place {
 }
 
 /// Returns the one sentence of `check` about what it did not check. It names the inputs among the `gaps` that could not be
-/// read, and the checks among the `limits` that the user asked for. It only counts the rest, which most repositories have.
+/// read, and among the `limits` the checks that the user asked for and the kinds of external objects. It only counts the
+/// rest, which most repositories have.
 pub(in crate::output) fn summary(gaps: &Gaps, limits: &Gaps) -> Option<String> {
     let (mut phrases, unnamed) = unread_phrases(gaps, Phrasing::Full);
 
@@ -95,10 +96,8 @@ pub(in crate::output) fn summary(gaps: &Gaps, limits: &Gaps) -> Option<String> {
     let failed_checks = limits.extract_if(.., |it| !it.is_routine());
     phrases.extend(failed_checks.map(|it| it.with_explanation()));
 
-    // A missing secret stops a deploy, so a `✓` must not seem to cover it. Any other phrase already warns the reader.
-    if phrases.is_empty()
-        && let Some(objects) = external_objects(&limits)
-    {
+    // A missing secret stops a deploy, so a `✓` must not seem to cover it.
+    if let Some(objects) = external_objects(&limits) {
         phrases.push(format!("your swarm's {objects} (use --live)"));
         limits.retain(|topic| EXTERNAL_OBJECTS.iter().all(|(kind, _)| *kind != topic.kind));
     }

@@ -8,5 +8,5 @@ services:
       DB_PASSWORD: docker
       MAIL_PASSWORD: inspect
 END
-run check
+run check -v
 says 'can run `docker service inspect`'; lacks 'PASSWORD: (docker|inspect)'

@@ -12,7 +12,7 @@ def check(image: str, variable: str, *settings: str, options: str = "") -> Run:
 
 unknown = check("example/shop:4.2", "SMTP_PASSWORD")
 unknown.says("create the secret `shop_web_smtp_password`.*read `/run/secrets/shop_web_smtp_password`.*3. remove `SMTP_PASSWORD`")
-unknown.says("or write .*service inspect` will still show")
+check("example/shop:4.2", "SMTP_PASSWORD", options="-v").says("or write .*service inspect` will still show")
 for registry in ["", "lscr.io/", "ghcr.io/"]:
     check(f"{registry}linuxserver/code-server:4.90.0", "PASSWORD").says("FILE__PASSWORD: /run/secrets/shop_web_password")
 check("couchdb:3.4", "COUCHDB_PASSWORD").says("export COUCHDB_PASSWORD=.*exec ENTRYPOINT COMMAND.*docker image inspect")

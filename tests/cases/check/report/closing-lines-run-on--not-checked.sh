@@ -13,6 +13,6 @@ run check; says 'Not checked: your swarm.s external networks \(use --live\) and 
 
 echo 'docker stack deploy -c gone.yml blog' >> ship.sh
 run check; lacks 'Could not read'
-says 'Not checked: a stack file that was not found \(deployed by ship\.sh:2\) and 2 more inputs \(use -v\)\.'
+says 'Not checked: a stack file that was not found \(deployed by ship\.sh:2\), your swarm.s .* and 1 more input \(use -v\)\.'
 run check --format markdown; once 'Not checked: a stack file that was not found'
 run check -v; says 'external network proxy'; says 'variable TAG'

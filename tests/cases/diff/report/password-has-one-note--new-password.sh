@@ -1,4 +1,4 @@
-# A password that a change adds gets one note and one help in `diff` and in the hook too. `-v` has the alternative.
+# A password that a change adds gets one note and one help in `diff` and in the hook too. `-v` keeps the notes apart.
 . "$LIB/lib.sh"
 echo 'docker stack deploy -c stack.yml shop' > deploy.sh
 echo 'services: {api: {image: "example/api:1.4"}}' > stack.yml
@@ -15,4 +15,4 @@ volumes: {data: {}}
 END
 run diff HEAD; once '= note:'; once '= help:'; says 'committed, replace it.*in the database too'
 hook stack.yml; once '= note:'; once '= help:'; says 'committed, replace it.*in the database too'
-run diff HEAD -v; says 'help: or write'
+run diff HEAD -v; says 'note:.*note:'

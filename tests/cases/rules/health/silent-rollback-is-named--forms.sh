@@ -10,7 +10,7 @@ chmod +x ship.sh
 # reports STACKS: the stacks that get the finding, as a Python list.
 reports() {
     run check --format json; checked shop.yml
-    holds "sorted(it['file'].removesuffix('.yml') for it in findings if it['rule'] == 'rollback-unnoticed') == $1"
+    holds "sorted(it['path'].removesuffix('.yml') for it in findings if it['rule'] == 'rollback-unnoticed') == $1"
 }
 # steps STACKS STEP…: the same, for a job of GitHub with these steps.
 steps() {

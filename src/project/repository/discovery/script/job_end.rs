@@ -24,7 +24,7 @@ const HARMLESS: [&str; 8] = ["[", "[[", "echo", "exit", "printf", "rm", "test", 
 /// Stands for a step that runs no script of the job, such as an action. Like any unknown program, it might be a check.
 const UNKNOWN_STEP: &str = "unknown-step";
 
-/// Returns the script of each step of a `job`, in a workflow of GitHub, Gitea, CircleCI, Drone or Woodpecker.
+/// Returns the script of each step of a `job`, in a workflow of a CI system such as GitHub, Gitea or Drone.
 pub(super) fn scripts_of_steps(job: &Node) -> Vec<String> {
     let steps = job.get("steps").unwrap_or(job);
     let named = steps.as_map().into_iter().flat_map(|it| &it.entries).map(|it| &it.node);
