@@ -104,8 +104,8 @@ fn other_places<'a>(all: &[ListedPassword<'a>]) -> Vec<ListedPassword<'a>> {
     places.skip(1).copied().collect()
 }
 
-/// Gives the `block` the essential notes of `all` passwords that it lists.
-/// One that only some have says which, and follows the common ones.
+/// Gives the `block` the essential notes of `all` passwords that it lists. One that only some have says which, and follows
+/// the common ones.
 fn merge_notes(block: &mut FindingBlock, all: &[ListedPassword]) {
     let mut owners_by_note: IndexMap<String, Vec<ListedPassword>> = IndexMap::new();
     for password in all {
