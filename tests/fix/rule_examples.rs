@@ -22,7 +22,7 @@ fn safe_fixes_keep_the_specs_and_pages_name_their_fixes() {
             let name = format!("an example of {}:\n{}", entry.id, example.text);
             let case = example.case.clone().all_rules();
             // Fixes apply to the files, whatever was committed before.
-            let of_files = case.is_change().then(|| case.check_files());
+            let of_files = case.command().map(|_| case.check_files());
             let before = &of_files.as_ref().unwrap_or(checked).analysis;
             let safe = case.fix(Safety::Safe);
 

@@ -119,10 +119,10 @@ fn page(entry: &Rule, listing: &Value) -> String {
 
 /// Returns what `check` prints about one rule, without the summary at the end of its report.
 fn printed_findings(case: Case, id: &str) -> String {
-    let report = if case.is_change() {
+    let report = if let Some(command) = case.command() {
         let (mut repository, _) = case.check_out_change();
         repository.set("COLUMNS", "80");
-        repository.run(&format!("check --new --show info --select {id}")).out
+        repository.run(&format!("{command} --show info --select {id}")).out
     } else {
         report_in_memory(&case.all_rules(), id)
     };

@@ -1,4 +1,4 @@
-//! Checks a case that is a change in Git, which only the program can do.
+//! Checks a case that is a change in Git or has a pipeline, which only the program can do.
 
 use std::fs;
 use std::path::Path;
@@ -13,10 +13,14 @@ use crate::support::{Case, FOLDER, Findings, Repository, repository};
 /// The directory of a case that has the committed versions of its files.
 const HEAD: &str = "HEAD/";
 
+/// The library knows nothing about the job that deploys a stack.
+const PIPELINE: &str = ".gitlab-ci.yml";
+
 impl Case {
-    /// Whether some of its files have a committed version.
-    pub fn is_change(&self) -> bool {
-        self.beside.keys().any(|it| it.starts_with(Path::new(FOLDER).join(HEAD)))
+    /// Returns the command that checks it, or `None` if the library can.
+    pub fn command(&self) -> Option<&'static str> {
+        let has = |name| self.beside.keys().any(|it| it.starts_with(Path::new(FOLDER).join(name)));
+        if has(HEAD) { Some("check --new") } else { has(PIPELINE).then_some("check") }
     }
 
     /// Returns a repository with the change in its working tree, and the files in that tree.
@@ -40,11 +44,11 @@ impl Case {
         (folder, sources)
     }
 
-    /// Returns the findings of `check --new`.
-    pub(super) fn check_change(&self) -> Findings {
+    /// Returns the findings of its [`Self::command`].
+    pub(super) fn check_with(&self, command: &str) -> Findings {
         let (folder, sources) = self.check_out_change();
         let mut analysis = Analysis::default();
-        for found in folder.list("check --new", "findings") {
+        for found in folder.list(command, "findings") {
             let text = |key: &str| found[key].as_str().unwrap();
             let (id, source) = sources.all().find(|(_, it)| it.name == text("path")).unwrap();
             let line =

@@ -174,6 +174,7 @@ impl Case {
     /// - `stack.yml`, `override.yml`: the stack files
     /// - `old.yml`: the stack file of the previous deploy
     /// - `HEAD/NAME`: the version of a file in the last commit
+    /// - `.gitlab-ci.yml`: the pipeline that deploys the stack
     /// - `blog.yml`: another stack that the same script deploys
     /// - `nodes.yml`: the inventory
     /// - `live.yml`: the running swarm that the inventory is compared with
@@ -229,7 +230,7 @@ impl Case {
     }
 
     pub fn check(&self) -> Findings {
-        if self.is_change() { self.check_change() } else { self.check_files() }
+        self.command().map_or_else(|| self.check_files(), |it| self.check_with(it))
     }
 
     /// Like `check`, without regard to committed versions.

@@ -89,16 +89,10 @@ pub(super) fn image_caveat(
     let has_service_row = effects().next().is_some();
     let promises_restart = !view.shows_all() && effects().any(|it| it <= EffectKind::Restarts);
 
-    let is_worth_naming = |variable: &ReleaseVariable, stack: &ComparedStack| {
-        let seems_unchanged = !has_service_row || (stack.rows.is_empty() && !promises_restart);
-        view.shows_all()
-            || variable.fresh.is_some()
-            || seems_unchanged
-            || concerns_change(variable, stack)
-    };
-    let variables = stacks
-        .iter()
-        .flat_map(|stack| stack.possible_releases.iter().filter(|it| is_worth_naming(it, stack)));
+    let variables = stacks.iter().flat_map(|stack| {
+        let all = stack.possible_releases.iter();
+        all.filter(|it| view.shows_all() || !has_service_row || concerns_change(it, stack))
+    });
     // Beside a restart that the change causes, those of every deploy are only counted.
     let (routine, possible): (Vec<_>, Vec<_>) =
         variables.partition(|it| promises_restart && it.fresh.is_some());
@@ -107,9 +101,12 @@ pub(super) fn image_caveat(
     sentences.into_iter().flatten().reduce(|first, second| format!("{first} {second}"))
 }
 
-/// Whether the change edits the image or a mounted file of a variable's service, or a row says that it keeps running.
+/// Whether a variable has to do with the change: it is new in each deploy, the change edits the image or a mounted file
+/// of its service, or a row says that this service keeps running.
 fn concerns_change(variable: &ReleaseVariable, stack: &ComparedStack) -> bool {
-    stack.with_edited_source.contains(&variable.service)
+    variable.fresh.is_some()
+        || stack.with_edited_source.contains(&variable.service)
+        || stack.rows.is_empty()
         || stack.rows.iter().any(|it| it.is_of_service(&variable.service))
 }
 

@@ -5,8 +5,8 @@ printf 'services:\n  web:\n    image: example/web:1.4\n' | tee gate.yml > live.y
 echo 'docker stack deploy --prune -c gate.yml edge' > deploy.sh
 commit
 run check -v; says 'stack names `ledger` and `wiki` were inferred from.*no deploy script.*run `swarm-plan init`'
-run check; exits 1; says 'live\.yml\.in'
-says 'placeholders.*swarm-plan add -c ledger/stack.yml'; once 'swarm-plan add'
+run check; exits 1; says 'live\.yml\.in'; says 'swarm-plan remove ledger/stack.yml'
+run check -v; says 'placeholders.*swarm-plan add -c ledger/stack.yml'; once 'swarm-plan add -c ledger'
 
 run init; exits 0
 [ "$(wc -l < swarm-plan.toml)" -le 20 ] || fail "the settings do not fit on a screen"
