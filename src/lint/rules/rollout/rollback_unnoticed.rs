@@ -29,7 +29,7 @@
 //! ```yaml .gitlab-ci.yml good
 //! release:
 //!   script:
-//!     - swarm-plan watch -- docker stack deploy -c stack.yml shop
+//!     - swarm-plan watch shop -- docker stack deploy -c stack.yml shop
 //! ```
 //!
 //! ## Details
@@ -77,5 +77,5 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     context
         .report(action, message)
         .note("The job ends with `docker stack deploy`, which exits with 0 after a rollback.")
-        .help("put `swarm-plan watch --` before the deploy command");
+        .help("put `swarm-plan watch NAME --` before the deploy command");
 }

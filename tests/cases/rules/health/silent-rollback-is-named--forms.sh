@@ -26,9 +26,9 @@ steps '["shop"]' 'run: ./ship.sh'
 steps '["shop"]' "run: $shop" 'run: docker logout && echo done' '{if: failure(), run: ./notify.sh}'
 steps '["blog", "shop"]' "run: $shop" "run: $blog"
 steps '["blog"]' "run: $shop" 'run: curl -f https://example.org/version' "run: $blog"
-steps '["blog"]' "run: swarm-plan watch -- $shop" "run: $blog"
-steps '[]' "run: ssh deploy@example.org swarm-plan watch -- $shop"
-steps '[]' 'run: swarm-plan watch -- ./ship.sh'
+steps '["blog"]' "run: swarm-plan watch shop -- $shop" "run: $blog"
+steps '[]' "run: ssh deploy@example.org swarm-plan watch shop -- $shop"
+steps '[]' 'run: swarm-plan watch shop -- ./ship.sh'
 steps '[]' "run: $shop" 'uses: example/await-stack@v1'
 steps '[]' "run: $shop" 'run: if ! ./healthy.sh; then exit 1; fi'
 steps '[]' "run: $shop" 'run: test "$(curl https://example.org/version)" = 2.4'

@@ -21,7 +21,7 @@ for variable, old_images, new_images in [
     ("OAUTH2_PROXY_COOKIE_SECRET", ["quay.io/oauth2-proxy/oauth2-proxy:v7.6.0"], ["quay.io/oauth2-proxy/oauth2-proxy"]),
 ]:
     for image in old_images:
-        check(image, variable).says("upgrade to version").lacks(f"{variable}_+FILE")
+        check(image, variable, "-v").says("upgrade to version").lacks(f"{variable}_+FILE")
         check(image, variable, "--fix --unsafe-fixes")
         expect("_FILE" not in Path("stack.yml").read_text(), f"the fix gives {image} a variable that it ignores")
     for image in new_images:
