@@ -27,7 +27,7 @@ for variable, old_images, new_images in [
     for image in new_images:
         check(image, variable).says(f"{variable}_+FILE")
 
-check("neo4j:5.20", "NEO4J_AUTH").says(r"version 5\.24")
+check("neo4j:5.20", "NEO4J_AUTH", "-v").says(r"version 5\.24")
 check("quay.io/oauth2-proxy/oauth2-proxy:v7.13.0", "OAUTH2_PROXY_COOKIE_SECRET").says("raw bytes")
 
 
