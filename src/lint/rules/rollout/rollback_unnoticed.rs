@@ -18,6 +18,7 @@
 //! services:
 //!   web:
 //!     image: example/shop:4.2
+//!     healthcheck: {test: [CMD, /app/health]}
 //!     deploy:
 //!       update_config: {failure_action: rollback, monitor: 30s}
 //! ```
