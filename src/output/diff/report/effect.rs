@@ -450,7 +450,8 @@ impl ReviewedComparison<'_> {
             let forecast = self.forecast(change);
             let downtime = forecast.as_ref().and_then(UpdateForecast::downtime);
             let kind = downtime.map_or(EffectKind::Restarts, |it| effect_of_downtime(it).kind);
-            return Some(Effect::new(kind, "{will} restart, and might fail"));
+            let risk = if finding.only_damages_data() { "damage its data" } else { "fail" };
+            return Some(Effect::new(kind, format!("{{will}} restart, and might {risk}")));
         }
         if self.plan.is_some() {
             return None;
