@@ -406,6 +406,7 @@ const tests = {
     assert.match(await said(), /3 of 4 running · 1st: the old task has stopped/);
     await card.getByText("◂ event").click();
     assert.match(await said(), /^after 0s: 4 of 4 running/);
+    await card.locator(".curve").scrollIntoViewIfNeeded();
     const curve = await card.locator(".curve").boundingBox();
     await page.mouse.move(curve.x + 5, curve.y + 20);
     await page.mouse.down();
@@ -1117,7 +1118,7 @@ const tests = {
 
   async "the table of services groups by stack"() {
     const text = pageOfStacks({ shop: { api: { image: "api:1" }, web: { image: "web:1" } }, wiki: { web: { image: "wiki:1" } } });
-    const grouped = ["service", "shop", "api", "web", "wiki", "web"];
+    const grouped = ["service", "shop", "shop_api", "shop_web", "wiki", "wiki_web"];
     for (const [hash, expected] of [["", grouped], ["#without=w1", grouped], ["#stack=wiki", ["service", "wiki_web"]]]) {
       const { page, done } = await open("grouped", text, {}, hash);
       assert.deepEqual((await rowsOfServices(page)).map(([name]) => name), expected, hash);

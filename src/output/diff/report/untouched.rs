@@ -28,7 +28,8 @@ impl Problem {
         let mut rows = rows.filter(|row| finding.services.iter().any(|it| row.is_of_service(it)));
         // The row of a service whose new tasks fail needs the whole finding. Docker rejects a key whatever else is edited.
         if self.weight.effect() != Effect::Rejects {
-            return rows.next().is_none();
+            // An essential note can have the real cause, such as a node that is down.
+            return rows.next().is_none() && finding.essential_notes().next().is_none();
         }
         let Some(key) = finding.names.keys.get(2) else { return true };
         rows.flat_map(|it| &it.edits)

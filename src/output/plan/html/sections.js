@@ -113,7 +113,7 @@ const reportCell = ({ text, verdict, facts, mark }) => make("span", null, make("
  * The table of the terminal, or the tasks and their nodes after the failure `lost`. The notes are about the whole swarm, so a single
  * stack gets only the usual update method.
  */
-function servicesSection({ answer, stack, isLarge, includes, service, named, namedByKey, scenarioOf }, lost) {
+function servicesSection({ answer, stack, isLarge, includes, service, named, scenarioOf }, lost) {
   const rows = answer.rows.filter(([name]) => includes(name.text));
   if (!rows.length) return null;
   const heads = answer.heads.map((it) => it.toLowerCase());
@@ -122,7 +122,7 @@ function servicesSection({ answer, stack, isLarge, includes, service, named, nam
   const hasHeadings = byStack.length > 1;
   /** Lays out the `cells` that each row has after its name. */
   const layOut = (titles, cells) => groupedTable(titles, byStack.map(([own, them]) => [hasHeadings ? own ?? "other services" : null,
-    them.map((row) => [(hasHeadings ? namedByKey : named)(row[0].text), ...cells(row).map(reportCell)])]));
+    them.map((row) => [named(row[0].text), ...cells(row).map(reportCell)])]));
   function ofDeploy() {
     const notes = (stack === null ? answer.notes : [answer.method].filter(Boolean)).map((it) => make("p", null, withCode(it)));
     return [layOut(heads, (row) => row.slice(1)), notes];

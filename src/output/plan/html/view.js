@@ -49,7 +49,5 @@ function viewOf(whole, answer, stack) {
     /** Returns the name of a service, without that of its stack if no other stack is shown. */
     short: (name) => (onlyStack !== null && includes(name) && (writtenNames.get(name) ?? service(name)).key) || shown(name),
     named: (name) => [dot(name), "\u00a0", breakable(shown(name))],
-    /** Like `named`, below a heading that has the name of its stack. */
-    namedByKey: (name) => [dot(name), "\u00a0", breakable((writtenNames.get(name) ?? service(name)).key ?? shown(name))],
   };
 }
