@@ -17,9 +17,7 @@ for format in human markdown; do
 done
 run diff --git HEAD --changed; exits 0
 run diff --git HEAD --show all; says constraint-unsatisfiable
-run diff --git HEAD gpu; exits 1; says 'Existing error: .*gpu.yml:4'; says '--changed'
-run diff --git HEAD gpu -v; exits 1; says constraint-unsatisfiable
+run diff --git HEAD gpu; exits 1; says constraint-unsatisfiable; says '--changed'
 run diff --git HEAD blog; exits 0; lacks 'gpu'
 commit
-for format in human markdown; do run diff --git HEAD --format $format; exits 1; says 'gpu == yes'; says 'key.txt'; done
-run diff --git HEAD -v; says 'gpu=yes'
+for format in human markdown; do run diff --git HEAD --format $format; exits 1; says 'gpu=yes'; says 'key.txt'; done
