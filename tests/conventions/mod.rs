@@ -365,7 +365,14 @@ fn reports_and_commands_decide_no_verdict() {
     found.sort();
     assert_eq!(
         found,
-        ["cli/convert/mod.rs", "cli/lsp.rs", "cli/outcome.rs", "cli/ports.rs", "cli/watch/mod.rs"]
+        [
+            "cli/convert/mod.rs",
+            "cli/lsp.rs",
+            "cli/outcome.rs",
+            "cli/ports.rs",
+            "cli/verify.rs",
+            "cli/watch/mod.rs"
+        ]
     );
 }
 

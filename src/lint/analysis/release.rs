@@ -11,9 +11,10 @@ use crate::deploy_tools::ReleaseMode;
 use crate::rules;
 use crate::rules::framework::change::ChangeFacts;
 use crate::rules::framework::finding::Finding;
+use crate::rules::framework::restore::Restores;
 use crate::rules::framework::suppression::Silenced;
 use crate::rules::shared::order::Dependencies;
-use crate::rules::shared::restores::{DatabaseCallers, Restores};
+use crate::rules::shared::restores::DatabaseCallers;
 
 /// Records the restores of a deploy in its `facts`, and adapts the `findings` to them.
 pub(super) fn settle(

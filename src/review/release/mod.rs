@@ -25,8 +25,8 @@ use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_lint::analysis::vocabulary::VOCABULARY;
 use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
 use swarm_plan_lint::masking::mask::Mask;
+use swarm_plan_lint::rules::framework::restore::Restores;
 use swarm_plan_lint::rules::shared::order::Dependencies;
-use swarm_plan_lint::rules::shared::restores::Restores;
 use swarm_plan_project::change::reportable::ReportableChange;
 use swarm_plan_project::deploy::DeployInputs;
 

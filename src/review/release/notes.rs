@@ -3,7 +3,7 @@
 use swarm_plan_core::plan::diff::{Object, Outcome};
 use swarm_plan_core::swarm::lifetime::has_health_check;
 use swarm_plan_core::swarm::spec::ServiceSpec;
-use swarm_plan_lint::rules::shared::restores::Restore;
+use swarm_plan_lint::rules::framework::restore::Restore;
 
 use crate::review::release::ReleaseFacts;
 use crate::review::release::commands::cost_of_removal;

@@ -11,9 +11,9 @@ use swarm_plan_core::plan::diff::{Diff, Object, Outcome};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::finding::Finding;
+use swarm_plan_lint::rules::framework::restore::{Restore, Restores};
 use swarm_plan_lint::rules::shared::order::Dependencies;
 use swarm_plan_lint::rules::shared::removal::heirs;
-use swarm_plan_lint::rules::shared::restores::{Restore, Restores};
 
 use crate::review::release::ReleaseFacts;
 

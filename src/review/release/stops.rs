@@ -2,8 +2,8 @@
 
 use swarm_plan_core::cluster::running::belongs_to_stack;
 use swarm_plan_lint::rules::framework::finding::{DataDestination, LeftData};
+use swarm_plan_lint::rules::framework::restore::{Restore, Writer};
 use swarm_plan_lint::rules::shared::data::DataDirectory;
-use swarm_plan_lint::rules::shared::restores::{Restore, Writer};
 
 use crate::review::order::CaptionedLines;
 use crate::review::release::commands::CommandWriter;

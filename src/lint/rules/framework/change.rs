@@ -12,7 +12,7 @@ use crate::behavior::calls::stale::StaleCall;
 use crate::behavior::revert::Reverts;
 use crate::behavior::running_commit::ServiceHistories;
 use crate::rules::framework::changed_file_gap_reason::ChangedFileGapReason;
-use crate::rules::shared::restores::Restores;
+use crate::rules::framework::restore::Restores;
 
 /// The facts about the change of one stack that its [`Diff`](swarm_plan_core::plan::diff::Diff) cannot show.
 #[derive(Clone, Debug, Default)]

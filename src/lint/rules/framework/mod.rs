@@ -27,6 +27,7 @@ pub mod found;
 pub mod identity;
 pub mod invisible;
 pub(crate) mod paths;
+pub mod restore;
 pub mod rule;
 pub(crate) mod shared_cause;
 pub mod suppression;

@@ -28,7 +28,7 @@ pub mod order;
 pub(crate) mod overwritten;
 pub mod removal;
 pub mod restore_lock;
-pub mod restores;
+pub(crate) mod restores;
 pub(crate) mod running_twin;
 pub(crate) mod socket;
 pub(crate) mod start;
