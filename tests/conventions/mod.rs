@@ -96,7 +96,7 @@ fn steps_of_discovery_use_only_steps_before_them() {
         &["resolving"],
         &["choosing"],
         &["completing", "env_templates"],
-        &["assembling", "label", "neighbors", "project"],
+        &["assembling", "label", "neighbors", "project", "local_env_files"],
     ];
     let step_of = |module: &str| STEPS.iter().position(|it| it.contains(&module));
 
@@ -114,8 +114,8 @@ fn steps_of_discovery_use_only_steps_before_them() {
             let place = format!("{}:{}", path.display(), at + 1);
             for used in line.split("repository::discovery::").skip(1) {
                 let used = used.split(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap();
-                // `Project` starts the steps. Other names of `mod.rs` would hide the step that they come from.
-                if (own, used) == ("project", "discover") {
+                // These two start the steps. Other names of `mod.rs` would hide the step that they come from.
+                if matches!((own, used), ("project" | "local_env_files", "discover")) {
                     continue;
                 }
                 let Some(other) = step_of(used) else {

@@ -12,10 +12,12 @@ use swarm_plan_lint::deploy_tools::loaded_env_files::EnvLoading;
 
 use crate::repository::discovery::base::deploy_facts::DeployFacts;
 use crate::repository::discovery::base::path;
+use crate::repository::discovery::base::stack_definition::StackDefinition;
+use crate::repository::discovery::base::tree::Tree;
+use crate::repository::discovery::choosing::stack_declarations::StackDeclarations;
+use crate::repository::discovery::completing::overview::RepositoryOverview;
+use crate::repository::discovery::discover;
 use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
-use crate::repository::discovery::{
-    RepositoryOverview, StackDeclarations, StackDefinition, Tree, discover,
-};
 
 /// A deploy as the first search has found it.
 pub(crate) struct FollowedDeploy<'a> {
@@ -73,30 +75,15 @@ impl FollowedDeploy<'_> {
     /// Returns those of the `found` stacks that stand for this deploy. One command can deploy several environments.
     fn counterparts(&self, mut found: Vec<DiscoveredStack>) -> Vec<DiscoveredStack> {
         let Self { stack, facts, .. } = self;
-        found.retain(|other| {
-            let mut commands = other.facts.exports.iter();
-            commands.any(|it| {
-                facts.exports.iter().any(|own| (&own.path, own.line) == (&it.path, it.line))
-            })
-        });
+        found.retain(|it| share_command(&it.facts, facts));
 
         // The added files can change each of these, as when `.env` has the name of the stack.
         let likenesses: [&dyn Fn(&DiscoveredStack) -> bool; 5] = [
             &|it| it.stack.files == stack.files,
             &|it| loaded_paths(&it.facts.method) == loaded_paths(&facts.method),
             &|it| it.stack.name == stack.name,
-            &|it| {
-                let mut routes = it.facts.routes.iter();
-                routes.any(|it| {
-                    facts.routes.iter().any(|own| own.run == it.run && own.target == it.target)
-                })
-            },
-            &|it| {
-                let mut own = facts.method.variables.iter();
-                own.all(|(name, value)| {
-                    it.facts.method.variables.get(name).is_none_or(|it| it == value)
-                })
-            },
+            &|it| share_route(&it.facts, facts),
+            &|it| agree_on_values(&it.facts.method, &facts.method),
         ];
         for is_alike in likenesses {
             if found.iter().any(is_alike) {
@@ -105,6 +92,21 @@ impl FollowedDeploy<'_> {
         }
         found
     }
+}
+
+fn share_command(one: &DeployFacts, other: &DeployFacts) -> bool {
+    let mut commands = one.exports.iter().map(|it| (&it.path, it.line));
+    commands.any(|command| other.exports.iter().any(|it| (&it.path, it.line) == command))
+}
+
+fn share_route(one: &DeployFacts, other: &DeployFacts) -> bool {
+    let mut routes = one.routes.iter().map(|it| (&it.run, &it.target));
+    routes.any(|route| other.routes.iter().any(|it| (&it.run, &it.target) == route))
+}
+
+/// Whether the variables that both deploys set have the same values.
+fn agree_on_values(one: &DeployMethod, other: &DeployMethod) -> bool {
+    one.variables.iter().all(|(name, value)| other.variables.get(name).is_none_or(|it| it == value))
 }
 
 /// Returns the paths of the env files that a deploy loads, whether they exist or not.
