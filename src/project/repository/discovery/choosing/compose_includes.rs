@@ -7,7 +7,6 @@ use swarm_plan_core::yaml::{self, Node};
 use swarm_plan_lint::deploy_tools::Tool;
 
 use crate::repository::discovery::base::deploy_facts::DeployEvidence;
-use crate::repository::discovery::base::name_words::split_lowercase_words;
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::base::stack_definition::ExcludedStackFile;
 use crate::repository::discovery::base::yaml_nodes::entries;
@@ -63,7 +62,7 @@ pub(crate) fn of_guesses(
 /// Returns the files that only serve as a base for `extends`, even if the file that extends them is skipped.
 ///
 /// Being extended is not enough, because a file for development can extend the real stack. A base also leaves the image
-/// of a service to the other file, or has a name such as `common.yml`.
+/// of a service to the other file.
 pub(crate) fn bases(world: &DiscoveryFiles) -> BTreeSet<String> {
     // Each extended file, with the keys of the services that get an image from the other file.
     let mut extended: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
@@ -78,15 +77,10 @@ pub(crate) fn bases(world: &DiscoveryFiles) -> BTreeSet<String> {
         }
     }
 
-    extended.retain(|file, keys| is_named_base(file) || lacks_image(world, file, keys));
+    extended.retain(|file, keys| lacks_image(world, file, keys));
     let bases: Vec<_> = extended.into_keys().collect();
     let of_bases = reachable_files(world, &bases).into_iter().filter(|it| !is_called_stack(it));
     of_bases.chain(bases).collect()
-}
-
-fn is_named_base(file: &str) -> bool {
-    let words = split_lowercase_words(path::name(file));
-    words.iter().any(|it| matches!(it.as_str(), "base" | "common" | "defaults" | "shared"))
 }
 
 /// Returns the path and the key of the service that a `service` of `file` extends, if it names a file.
