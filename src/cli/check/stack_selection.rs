@@ -374,11 +374,6 @@ impl StackSelection {
         projects: &mut OpenProjects,
     ) -> Result<(), Error> {
         choose::below_directory(folder, name, projects)?.into_iter().for_each(|it| self.push(it));
-        self.add_skipped(folder, projects)
-    }
-
-    /// Adds the files and the scripts under a directory that the search did not follow.
-    fn add_skipped(&mut self, folder: &Path, projects: &mut OpenProjects) -> Result<(), Error> {
         self.left_out.extend(projects.left_out(folder)?);
         self.given_up.extend(&projects.given_up(folder)?);
         Ok(())
@@ -413,9 +408,9 @@ impl StackSelection {
             }
             WordMeaning::Stacks(stacks) => {
                 stacks.into_iter().for_each(|it| self.push(it));
-                // A skipped file in `shop/` may well be a part of the stack `shop`.
+                // `check shop` must not pass because it has left out another stack in `shop/`.
                 if is_folder {
-                    self.add_skipped(&deploy::full_path(word), projects)?;
+                    self.add_directory(&deploy::full_path(word), name, projects)?;
                 }
             }
         }

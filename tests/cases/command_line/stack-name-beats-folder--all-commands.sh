@@ -1,4 +1,5 @@
 # Every command gives a word the same meaning: a stack's name, else a folder with stacks, else a word of a label.
+# `check` adds the stacks of a folder with that name, so that a gate misses none.
 . "$LIB/lib.sh"
 echo 'services: {board: {image: "example/board:2"}}' > office.yml
 echo 'services: {mail: {image: "example/mail:2"}}' | put office/stack.yml
@@ -12,7 +13,7 @@ END
 echo 'docker stack deploy -c site.prod.yml site' > deploy-prod.sh
 echo 'docker stack deploy -c site.staging.yml site' > deploy-staging.sh
 commit
-run check office; says 'office\.yml'; lacks 'office/stack'
+run check office; says 'office\.yml'; says 'office/stack'
 run check office/; says 'office/stack'; lacks 'office\.yml'
 run config office; says board
 run config office/; says mail
