@@ -254,7 +254,6 @@ impl BuildFacts {
         let of_deploy = |all: &[(String, String)]| -> Vec<String> {
             all.iter().filter(|(run, _)| is_of_deploy(run)).map(|(_, name)| name.clone()).collect()
         };
-        let updates_services = |run: &String| self.updated.iter().any(|(it, _)| it == run);
 
         let recreated =
             stack.routes.iter().flat_map(|it| recreated_objects::before(it, &self.object_commands));
@@ -263,7 +262,8 @@ impl BuildFacts {
             all: Arc::clone(&self.all),
             pushed: Arc::clone(&self.pushed),
             unpushed: self.unpushed(is_of_deploy),
-            unpushed_elsewhere: self.unpushed(|run| !is_of_deploy(run) && !updates_services(run)),
+            // Any script with `docker service update` may be how a new build is released.
+            unpushed_elsewhere: self.unpushed(|run| !is_of_deploy(run) && self.updated.is_empty()),
             undistributed: self.undistributed.of(&stack.routes),
             updated_services: of_deploy(&self.updated),
             created: Arc::clone(&self.created),
