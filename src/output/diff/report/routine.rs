@@ -64,23 +64,27 @@ pub(super) fn fold(rows: &mut Vec<Row>) {
     rows.push(Row::new(ObjectKind::Service, count, Effect::new(EffectKind::Restarts, text)));
 }
 
-/// Returns the sentence about such restarts in the stacks that have no rows. `variables` are those that cause them.
-pub(super) fn in_other_stacks(variables: &[&ReleaseVariable]) -> Option<String> {
-    let causes: Vec<_> =
-        variables.iter().filter_map(|it| Some(cause(&it.name, it.fresh?))).collect();
+/// Returns the sentence about such restarts in the stacks that have no rows. `of_stacks` has the variables that cause
+/// them in each stack.
+pub(super) fn in_other_stacks(of_stacks: &[Vec<&ReleaseVariable>]) -> Option<String> {
+    let variables = || of_stacks.iter().flatten();
+    let causes: Vec<_> = variables().filter_map(|it| Some(cause(&it.name, it.fresh?))).collect();
     let causes = distinct(causes.iter().map(String::as_str));
-    let services: IndexSet<_> = variables.iter().map(|it| &it.service).collect();
-    let named = variables.iter().filter(|it| it.is_of_database_or_job).map(|it| &it.service);
+    let named = variables().filter(|it| it.is_of_database_or_job).map(|it| &it.service);
     let named = including(&Vec::from_iter(named.collect::<IndexSet<_>>()));
 
-    match Vec::from_iter(services)[..] {
-        [] => None,
-        [only] => Some(format!("Also, {only} will restart on every deploy, because {causes}.")),
-        ref several => Some(format!(
-            "In other stacks, {} will restart on every deploy{named}, because {causes}.",
-            format_count(several.len(), "service")
-        )),
-    }
+    // Each environment has a `web` of its own.
+    let services = of_stacks
+        .iter()
+        .enumerate()
+        .flat_map(|(stack, own)| own.iter().map(move |it| (stack, &it.service)));
+    let count = services.collect::<IndexSet<_>>().len();
+    let services = format_count(count, "service");
+    (count > 0).then(|| {
+        format!(
+            "In other stacks, {services} will restart on every deploy{named}, because {causes}."
+        )
+    })
 }
 
 /// Returns a phrase such as ", including db", or an empty string.

@@ -89,13 +89,17 @@ pub(super) fn image_caveat(
     let has_service_row = effects().next().is_some();
     let promises_restart = !view.shows_all() && effects().any(|it| it <= EffectKind::Restarts);
 
-    let variables = stacks.iter().flat_map(|stack| {
+    let (mut routine, mut possible) = (Vec::new(), Vec::new());
+    for stack in stacks {
         let all = stack.possible_releases.iter();
-        all.filter(|it| view.shows_all() || !has_service_row || concerns_change(it, stack))
-    });
-    // Beside a restart that the change causes, those of every deploy are only counted.
-    let (routine, possible): (Vec<_>, Vec<_>) =
-        variables.partition(|it| promises_restart && it.fresh.is_some());
+        let shown =
+            all.filter(|it| view.shows_all() || !has_service_row || concerns_change(it, stack));
+        // Beside a restart that the change causes, those of every deploy are only counted.
+        let (counted, others): (Vec<_>, Vec<_>) =
+            shown.partition(|it| promises_restart && it.fresh.is_some());
+        routine.push(counted);
+        possible.extend(others);
+    }
 
     let sentences = [routine::in_other_stacks(&routine), variable_caveat(&possible), rebuilt];
     sentences.into_iter().flatten().reduce(|first, second| format!("{first} {second}"))
