@@ -14,12 +14,12 @@ use crate::private::{MASK, looks_generated, pieces};
 use crate::secret::{is_secret_name, may_name_password};
 
 /// The switches that say nothing about a secret even after its name, as in `auth_basic off`.
-const BOOLEANS: [&str; 6] = ["true", "false", "on", "off", "yes", "no"];
+const TOGGLES: [&str; 4] = ["true", "false", "on", "off"];
 
 /// The other switches.
-const MODES: [&str; 12] = [
-    "enabled", "disabled", "always", "never", "auto", "none", "trace", "debug", "info", "warn",
-    "warning", "error",
+const MODES: [&str; 14] = [
+    "yes", "no", "enabled", "disabled", "always", "never", "auto", "none", "trace", "debug",
+    "info", "warn", "warning", "error",
 ];
 
 /// A word ends only at these signs, so that a password with others, such as `4821-walnut`, stays in one piece.
@@ -114,15 +114,20 @@ impl ConfigLine<'_> {
     /// Masks all but its name, quantities and switches. `lasting_words` are those of the other version of the file.
     fn masked(&self, lasting_words: &FxHashSet<&str>) -> String {
         let words: Vec<_> = WORD.find_iter(self.text).collect();
-        let is_toggle = matches!(words[..], [_, value] if is_listed(&BOOLEANS, value.as_str()));
+        let is_toggle = matches!(words[..], [_, value] if is_listed(&TOGGLES, value.as_str()));
 
         let mut hidden = Vec::new();
         for (index, word) in words.iter().enumerate() {
             let is_before_value = index == 0 && words.len() > 1;
-            let is_name = is_before_value && self.is_name(word.range(), is_toggle, lasting_words);
+            let is_name = is_before_value && self.is_name(word.range(), lasting_words);
             let is_toggled = is_toggle && index == 1;
             if !is_name && !is_toggled && !self.is_plain_value(word.range()) {
                 hidden.push(word.range());
+            } else if is_name
+                && let Some(start) = self.secrets.value_start.filter(|it| word.range().contains(it))
+            {
+                // `password123` can be a password, and `secret-walnut` a token.
+                hidden.push(start..word.end());
             }
         }
         pieces::replaced(self.text, &hidden, |_| MASK.to_owned())
@@ -130,19 +135,11 @@ impl ConfigLine<'_> {
 
     /// Whether the first `word` is the name of a setting. A password that starts a line changes with the edit, and has no
     /// `=` after it.
-    fn is_name(
-        &self,
-        word: Range<usize>,
-        is_toggle: bool,
-        lasting_words: &FxHashSet<&str>,
-    ) -> bool {
+    fn is_name(&self, word: Range<usize>, lasting_words: &FxHashSet<&str>) -> bool {
         let name = &self.text[word.clone()];
-        if looks_generated(name) || self.is_detected(&word) {
-            return false;
-        }
         // Below `tokens:`, a key can be a token, and below `passphrase: |`, any word is a part of the secret.
-        if self.secrets.is_continuation {
-            return is_toggle && lasting_words.contains(name);
+        if self.secrets.is_continuation || looks_generated(name) || self.is_detected(&word) {
+            return false;
         }
 
         let following = self.text[word.end..].trim_start_matches(['"', '\'', ' ', '\t']);
@@ -153,7 +150,7 @@ impl ConfigLine<'_> {
     fn is_plain_value(&self, word: Range<usize>) -> bool {
         let value = &self.text[word.clone()];
         let is_plain =
-            QUANTITY.is_match(value) || is_listed(&BOOLEANS, value) || is_listed(&MODES, value);
+            QUANTITY.is_match(value) || is_listed(&TOGGLES, value) || is_listed(&MODES, value);
         is_plain && self.secret_from.is_none_or(|it| word.end <= it) && !self.is_detected(&word)
     }
 
@@ -227,6 +224,8 @@ mod tests {
             ("echo \"walnut\" > /etc/a", "echo \"***\" > ***"),
             ("<port>80</port>", "<port>80<***>"),
             ("walnut", "***"),
+            ("\"password123\" ann;", "\"password***\" ***;"),
+            ("DB_PASS=yes", "DB_PASS=***"),
             ("Vq7mZr41xKpe = 1", "*** = 1"),
         ] {
             assert_eq!(masked_lines(text, text).join("\n"), expected);
@@ -264,11 +263,11 @@ mod tests {
     fn a_secret_name_can_be_switched_off() {
         let text = "auth_basic off;\npassword = debug\nphrase = dreams come true\nauth:\n  enabled: false\n  walnut: ann";
         let expected = [
-            "auth_basic off;",
+            "auth*** off;",
             "password = ***",
             "phrase = *** *** ***",
             "***:",
-            "enabled: false",
+            "***: false",
             "***: ***",
         ];
         assert_eq!(masked_lines(text, text), expected);

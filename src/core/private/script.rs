@@ -60,6 +60,8 @@ impl LineSecrets {
     pub(super) fn of_lines(text: &str) -> Vec<Self> {
         let lines: Vec<_> = text.lines().collect();
         let mut open: Option<OpenValue> = None;
+        // A here-document can start in an indented line of that value, and outlast it.
+        let mut nested: Option<OpenValue> = None;
 
         let mut found = Vec::new();
         for (at, line) in lines.iter().enumerate() {
@@ -67,8 +69,13 @@ impl LineSecrets {
             let indentation = line.len() - content.len();
             if content.is_empty() {
                 found.push(Self::default());
-            } else if let Some(value) = open.filter(|it| it.contains(content, indentation)) {
-                open = value.rest(content, indentation);
+            } else if nested.is_some() || open.is_some_and(|it| it.contains(content, indentation)) {
+                let outer = open.filter(|it| it.contains(content, indentation));
+                nested = match nested {
+                    Some(value) => value.rest(content, indentation),
+                    None => outer.and_then(|it| it.opened_inside(content)),
+                };
+                open = outer.and_then(|it| it.rest(content, indentation));
                 found.push(Self { is_continuation: true, ..Self::default() });
             } else {
                 let around = &lines[at.saturating_sub(1)..lines.len().min(at + 2)];
@@ -171,6 +178,14 @@ impl<'a> OpenValue<'a> {
             .or(brackets)
             .or(quote.map(Self::Until))
             .or(element.map(Self::Element))
+    }
+
+    /// Returns the value that one of its lines opens with a secret word. Inside quotes or brackets, that is only text.
+    fn opened_inside(self, content: &'a str) -> Option<Self> {
+        let code = without_comment(content);
+        let is_loose =
+            matches!(self, Self::Indented { .. } | Self::Folded { .. } | Self::Continued);
+        Self::unclosed(code).filter(|_| is_loose && SECRET_WORD.is_match(code))
     }
 
     /// Whether a line belongs to the value.
@@ -308,6 +323,8 @@ mod tests {
             "remote = https://hunter2@git.example.org/shop",
             "CREATE USER ann IDENTIFIED BY 'hunter2';",
             "db_pw=hunter2",
+            "cd /opt/keycloak\nif true; then\n  cat > credentials <<END\nann hunter2\nEND\nfi",
+            "touch auth.log && \\\ncat > credentials <<END\nann hunter2\nEND",
             "password: >-\n  hunter2",
             "tokens:\n- first\n- hunter2",
             "- name: DB_PASSWORD\n  value: hunter2",
