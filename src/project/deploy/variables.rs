@@ -254,9 +254,10 @@ pub struct ChangedVariable {
 }
 
 impl DeployInputs {
-    /// Adds the env files that have a misread line to the sources, so that fixes can edit them.
+    /// Adds the env files that have a misread line to the sources, so that fixes can edit them. Ignored files are left
+    /// out, because Git could neither show nor undo the edit.
     pub fn add_misread_files(&mut self) -> Vec<SourceId> {
-        let files = misread_files(self.loading_deploy(), &self.environment, self.tree());
+        let files = misread_files(&self.deploy, &self.environment, self.tree());
         files.into_iter().map(|it| self.sources.add(it.name, it.text)).collect()
     }
 

@@ -18,7 +18,9 @@ pub(super) fn ignored_names(stack: &Stack, context: &RuleContext) -> Vec<String>
     let bytes = read_within(LARGEST_CONFIG, &path, context.files());
     let bytes = bytes.filter(|_| !may_be_loaded(&path, stack, context));
     let lines = bytes.and_then(|it| env_file::parse(&it).ok()).unwrap_or_default();
-    lines.into_iter().map(|it| it.name).collect()
+    // A line that the deploy misreads has been loaded.
+    let is_misread = |name: &String| stack.tool.misread_lines.iter().any(|it| it.name == *name);
+    lines.into_iter().map(|it| it.name).filter(|it| !is_misread(it)).collect()
 }
 
 /// Whether the deploy might load the file although we have no values from it: Git ignores it, or the script exports
