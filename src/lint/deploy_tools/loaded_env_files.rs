@@ -45,7 +45,9 @@ pub enum EnvLoading {
         exports_all: bool,
         need: FileNeed,
     },
-    /// A program, a file with an unknown path, or one of several files.
+    /// A file with an unknown path, of which all variables are exported, as in `set -a; . "$1"`.
+    UnknownFile,
+    /// A program, a library with an unknown path, or one of several files.
     Unknown,
 }
 
@@ -70,7 +72,7 @@ impl EnvLoading {
     pub fn file(&self) -> Option<&LoadedFile> {
         match self {
             Self::Present(file) | Self::Absent { file, .. } => Some(file),
-            Self::Unknown => None,
+            Self::UnknownFile | Self::Unknown => None,
         }
     }
 
@@ -149,7 +151,7 @@ impl EnvLoadings {
     /// Whether variables may come from somewhere that we cannot read, such as a secrets manager. `has_unnamed_variables`
     /// says that the deploy exports more than the names that are known.
     pub fn has_unknown_source(&self, has_unnamed_variables: bool) -> bool {
-        self.0.iter().any(|it| *it == EnvLoading::Unknown || it.need() == FileNeed::Conditional)
+        self.0.iter().any(|it| it.file().is_none() || it.need() == FileNeed::Conditional)
             || (has_unnamed_variables && self.exported_absent_files().next().is_none())
     }
 }

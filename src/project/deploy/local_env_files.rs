@@ -3,13 +3,15 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use swarm_plan_core::source::Files;
+use swarm_plan_core::source::{Files, Sources};
+use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_lint::deploy_tools::DeployMethod;
+use swarm_plan_lint::deploy_tools::loaded_env_files::EnvLoading;
 
 use crate::deploy::options::AbsentEnvFiles;
 use crate::deploy::{StackDeploy, full_path, relativize_path, variables};
 use crate::repository::discovery::base::path::relative_to;
-use crate::repository::discovery::{DeployFacts, FollowedDeploy, StackDefinition};
+use crate::repository::discovery::{DeployFacts, FollowedDeploy, StackDefinition, used_variables};
 
 /// The longest chain of env files of which each loads the next.
 const MAX_CHAIN: usize = 4;
@@ -70,6 +72,29 @@ impl StackDeploy {
         deploy.own_source().followed_env_files =
             added.iter().map(|it| self.source.root.join(it)).collect();
         Some(deploy)
+    }
+
+    /// Makes the variables of the stack `files` unknown that have no value, if the deploy loads an env file whose path is
+    /// unknown. A comparison with a swarm would otherwise announce their defaults as changes.
+    pub(super) fn with_unknown_env_file(
+        &self,
+        environment: Environment,
+        files: &Sources,
+    ) -> Environment {
+        let is_compared = self.swarm.live.is_some()
+            || self.options.absent_env_files == AbsentEnvFiles::ReadIfIgnored;
+        let loadings = &self.source.method.loaded_env_files.sequence.0;
+        // In these cases, the user supplies the values.
+        let has_values = self.options.strict
+            || self.options.has_only_given_variables
+            || !self.source.env_files.is_empty();
+        if !is_compared || has_values || !loadings.contains(&EnvLoading::UnknownFile) {
+            return environment;
+        }
+
+        let mut given = environment.given().clone();
+        given.names.extend(files.all().flat_map(|(_, file)| used_variables(&file.text)));
+        environment.with(given)
     }
 
     /// Describes this deploy as discovery knows it, if a command deploys it.

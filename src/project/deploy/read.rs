@@ -211,6 +211,7 @@ impl StackDeploy {
         let environment = variables::with_templates(environment, &self, &sources);
         let environment = variables::with_rendering(environment, &self.source.rendering, &sources);
         let environment = variables::with_jinja(environment, &self, &sources);
+        let environment = self.with_unknown_env_file(environment, &sources);
 
         let nodes = self.read_nodes(workspace, &mut sources)?;
         let (cluster, inventory_problems) =

@@ -64,6 +64,7 @@ pub use project::Project;
 pub use project::root_of;
 pub use reading::file_matching::{is_specific, path_matcher};
 pub use reading::marks::template_marks;
+pub(crate) use reading::marks::used as used_variables;
 pub use reading::script_text::{RELEASE_SCRIPT_START, mentions_deploy};
 pub use reading::settings::{
     Failure, NAME, ProjectSettings, SettingsCache, SettingsFile, Unreadable, is_repository,

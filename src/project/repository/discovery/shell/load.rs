@@ -399,18 +399,19 @@ struct Reading<'a> {
 }
 
 impl ShellState {
-    /// Returns the path from the root for an env file that the tree lacks, if the path is known.
+    /// Returns the path from the root for an env file that the tree lacks, if the path is known. As for a committed file,
+    /// `${ENV_FILE:-.env}` means its default.
     pub(super) fn absent_env_file(&self, file: &str) -> Option<String> {
         let folder = self.folders.first().map_or("", |it| it);
-        let is_known = placeholder::is_known(file) && (1..=MAX_PATH).contains(&file.len());
-        is_known.then(|| path::join(folder, file)).filter(|it| placeholder::is_known(it))
+        let file = placeholder::settled(file).filter(|it| (1..=MAX_PATH).contains(&it.len()))?;
+        Some(path::join(folder, &file)).filter(|it| placeholder::is_known(it))
     }
 
     /// Records that Make exports the variables of an included file that the tree lacks.
     pub(in crate::repository::discovery) fn miss_include(&mut self, path: &str, need: FileNeed) {
         let file = self.absent_env_file(path).map(|it| LoadedFile::new(&it, EnvFileSyntax::Lines));
         let absent = |file| EnvLoading::Absent { file, exports_all: true, need };
-        self.loadings.push(file.map_or(EnvLoading::Unknown, absent));
+        self.loadings.push(file.map_or(EnvLoading::UnknownFile, absent));
     }
 
     /// Records that a tool exports the variables of a file that the tree lacks, and goes on without it.
@@ -434,6 +435,9 @@ impl ShellState {
                     exports_all,
                     need,
                 },
+                None if exports_all && !placeholder::is_known(&written.path) => {
+                    EnvLoading::UnknownFile
+                }
                 None => EnvLoading::Unknown,
             },
         );
