@@ -87,7 +87,6 @@ pub use refusals::misspelled_keys;
 pub use rollout::change_effect_unknown::{
     is_doubt, is_unchecked_input, of_file as unknown_effect, of_unread_base as unread_base,
 };
-pub use rollout::migration_still_runs::interrupted as interrupted_migrations;
 pub use rollout::orphaned_service::{
     describe_removed as describe_orphans, of_stack as orphaned_stack,
 };

@@ -9,6 +9,8 @@ use crate::rules::{
 pub enum RuleTopic {
     /// A service that leaves its stack file, but keeps running.
     OrphanedService,
+    /// The deploy stops a migration halfway.
+    RunningMigration,
     /// Data that a service loses in this deploy.
     LostData,
     /// Data that the tasks of a service don't share.
@@ -48,8 +50,9 @@ pub enum RuleTopic {
     Other,
 }
 
-const RULES: [(RuleTopic, &[&str]); 19] = [
+const RULES: [(RuleTopic, &[&str]); 20] = [
     (RuleTopic::OrphanedService, &[id::ORPHANED_SERVICE]),
+    (RuleTopic::RunningMigration, &[rollout::migration_still_runs::RULE.id]),
     (RuleTopic::LostData, &[id::DATA_LEFT_BEHIND]),
     (RuleTopic::SplitData, &[placement::local_volume_on_several_nodes::RULE.id]),
     (RuleTopic::MissedRestart, &[storage::mounted_config_changed::RULE.id]),

@@ -6,9 +6,9 @@ use swarm_plan_core::cluster::running::VersionState;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, RetryKind};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::shared_paths::SharedPaths;
-use swarm_plan_lint::deploy_tools::command::{SuggestedCommand, SwarmSelection};
+use swarm_plan_lint::deploy_tools::command::SwarmSelection;
+use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::advice::force_restart_advice;
-use swarm_plan_lint::rules::interrupted_migrations;
 use swarm_plan_lint::rules::shared::order::Dependencies;
 use swarm_plan_lint::rules::shared::removal::takes_own_storage;
 
@@ -23,7 +23,7 @@ pub(super) fn find(updated: &BTreeSet<&str>, facts: ReleaseFacts) -> Option<Stri
     let failing = failing_version(diff).filter(|_| script_swarm.is_none());
     failing
         .or_else(|| unfinished_migration(updated, diff, dependencies, swarm, shared_paths))
-        .or_else(|| running_migration(facts, swarm))
+        .or_else(|| running_migration(facts))
         .or_else(|| member_that_stays_down(diff, dependencies))
         .or_else(|| second_writer(diff))
         .or_else(|| invisible_lock(facts))
@@ -85,14 +85,12 @@ fn unfinished_migration(
     })
 }
 
-/// Finds a migration that a step would stop halfway.
-fn running_migration(facts: ReleaseFacts, swarm: &SwarmSelection) -> Option<String> {
-    let change = interrupted_migrations(facts.diff, &facts.change.prepared.stack).next()?;
-    Some(format!(
-        "the migration {} still runs: wait until it has ended, or end it with `{}`",
-        facts.diff.specs.facts.shown_name(&change.name),
-        SuggestedCommand::remove_service(swarm, &change.name, None)
-    ))
+/// Finds a migration that a step would stop halfway. A comment can say that the service is meant to keep running.
+fn running_migration(facts: ReleaseFacts) -> Option<String> {
+    let mut findings = facts.change.outcome.report.findings.iter();
+    let finding = findings.find(|it| RuleTopic::of(it.rule) == RuleTopic::RunningMigration)?;
+    let help = finding.help_text().unwrap_or_default();
+    Some(format!("the migration {} still runs: {help}", finding.service.as_ref()?))
 }
 
 fn member_that_stays_down(diff: &Diff, dependencies: &Dependencies) -> Option<String> {

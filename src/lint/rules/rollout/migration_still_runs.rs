@@ -34,7 +34,7 @@
 //! }
 //! ```
 //!
-//! ```yaml bad
+//! ```yaml bad also job-runs-again
 //! services:
 //!   migrate:
 //!     image: example/app:1.5
@@ -44,11 +44,26 @@
 //! ## Fix
 //!
 //! Wait until the migration has ended, and then deploy. If it hangs, end it with `docker service rm shop_migrate`. The
-//! next deployment creates the service again.
+//! next deployment creates the service again. In this snapshot, it is gone:
+//!
+//! ```json nodes.yml good
+//! {
+//!   "schema": "swarm-plan/snapshot/1",
+//!   "nodes": [{
+//!     "ID": "n1",
+//!     "Spec": {"Role": "manager", "Availability": "active"},
+//!     "Description": {"Hostname": "m1"},
+//!     "Status": {"State": "ready"}
+//!   }],
+//!   "services": [],
+//!   "tasks": []
+//! }
+//! ```
 //!
 //! ## Details
 //!
-//! `diff --script` writes no script in this case, even if a comment accepts the finding.
+//! `diff --script` writes no script in this case. If the service is meant to keep running after its migration, accept the
+//! finding with a comment.
 //!
 //! If a task of the running version has failed, Swarm is only trying again. The deployment is then probably the repair,
 //! so nothing is reported.
@@ -59,10 +74,11 @@
 
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_core::stack::Stack;
-use swarm_plan_core::swarm::lifetime::is_migration;
+use swarm_plan_core::swarm::lifetime::{Lifetime, is_migration};
 
 use crate::behavior::message_format::backticked;
 use crate::deploy_tools::command::SuggestedCommand;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, StackOnCluster};
@@ -79,24 +95,27 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in interrupted(diff, deployment.stack) {
-        let Some(span) = change.span else { continue };
+        let Some((span, running)) = change.span.zip(diff.running.service(&change.name)) else {
+            continue;
+        };
+        let shared_paths = &deployment.stack.context.inventory.shared_paths;
         let removal =
-            SuggestedCommand::remove_service(&context.swarm_selection(), &change.name, None);
+            SuggestedAction::Recreate(&running.spec, shared_paths).sentence_with_caveats(format!(
+                "if it hangs, end it with `{}`",
+                SuggestedCommand::remove_service(&context.swarm_selection(), &change.name, None)
+            ));
         let message = format!(
             "this deploy will stop the migration {}, which still runs",
             backticked(&change.name)
         );
         let finding = context.report(span, message);
         finding.service.clone_from(&change.key);
-        finding.help(
-            Help::from("wait until it has ended")
-                .or(format!("if it hangs, end it with `{removal}`")),
-        );
+        finding.help(Help::from("wait until it has ended").or(removal));
     }
 }
 
 /// Returns the changes that replace the running task of a migration.
-pub fn interrupted<'a>(diff: &'a Diff, stack: &'a Stack) -> impl Iterator<Item = &'a Change> {
+fn interrupted<'a>(diff: &'a Diff, stack: &'a Stack) -> impl Iterator<Item = &'a Change> {
     let replaces_tasks = |change: &Change| {
         change.outcome == Outcome::Restart || change.remarks.contains(&Remark::RunsAgain)
     };
@@ -104,7 +123,10 @@ pub fn interrupted<'a>(diff: &'a Diff, stack: &'a Stack) -> impl Iterator<Item =
         diff.running.service(&change.name).is_some_and(|service| {
             let versions = service.versions();
             let tasks = versions.tasks_of(&service.spec.task_template);
+            // A service that others call is a server, even if its entrypoint migrates first.
+            let all = diff.running.services.values().map(|it| &it.spec);
             service.may_complete()
+                && Lifetime::of_spec(&service.spec, all) == Lifetime::OneShot
                 && tasks.iter().any(|it| it.is_up())
                 && !tasks.iter().any(|it| versions.has_failed(it))
         })
