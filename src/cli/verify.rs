@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use clap::Args;
 use serde_json::{Value, json};
 use swarm_plan_core::swarm::convert::Existing;
+use swarm_plan_core::unused::RESTORE_LOCK_SUFFIX;
 use swarm_plan_lint::analysis::{
     ContentLoading, DeployContext, PreparationDepth, Request, prepare,
 };
@@ -43,6 +44,9 @@ pub(super) struct SwarmArguments {
     /// A writer that was stopped for a dump. Can be repeated
     #[arg(long, value_name = "SERVICE")]
     stopped: Vec<String>,
+    /// The lock of a restore that the review knows. Can be repeated
+    #[arg(long = "lock", value_name = "CONFIG")]
+    locks: Vec<String>,
     /// The hash of those services in the review
     #[arg(long)]
     hash: String,
@@ -71,10 +75,21 @@ pub(super) fn stack(args: &StackArguments) -> Result<Outcome, Error> {
     Ok(conclude(is_same, "the stack's files or variables have changed"))
 }
 
-/// Fails if a service has another spec than the one that was compared, or a stopped writer has been started.
+/// Fails if a service has another spec than the one that was compared, a stopped writer has been started, or another
+/// release has locked a database.
 pub(super) fn swarm(args: &SwarmArguments) -> Result<Outcome, Error> {
     let target = args.engine.target()?;
-    let services = Session::open(&target)?.need(List::Services)?;
+    let mut session = Session::open(&target)?;
+    let services = session.need(List::Services)?;
+
+    // Without access to the configs, no review writes a script that needs a lock.
+    let configs = session.ask(List::Configs)?.unwrap_or_default();
+    let mut names = configs.iter().filter_map(|it| it["Spec"]["Name"].as_str());
+    let is_new_lock =
+        |name: &&str| name.ends_with(RESTORE_LOCK_SUFFIX) && args.locks.iter().all(|it| it != name);
+    if let Some(lock) = names.find(is_new_lock) {
+        return Ok(conclude(false, &format!("the lock {lock} has been created")));
+    }
 
     let is_started = |name: &&String| {
         let mut specs = services.iter().map(|it| &it["Spec"]);

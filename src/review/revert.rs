@@ -19,8 +19,10 @@ pub(super) fn sentences(diff: &Diff, facts: &ChangeFacts) -> Vec<String> {
         .filter(|(key, _)| !has_overwritten(key, diff, &facts.running.services));
     let reverts: Vec<_> = deployed.collect();
     let is_stale = facts.running.reverts.barred().any(|(_, reason)| reason.is_stale());
+    // Stopping the writers for a dump is no deploy that starting them would undo.
+    let restarts_writers = !facts.restores.pending.is_empty();
 
-    let undoes = of_revert(&reverts).filter(|_| diff.succeeds() && !is_stale);
+    let undoes = of_revert(&reverts).filter(|_| diff.succeeds() && !is_stale && !restarts_writers);
     let of_branches = of_other_branches(&facts.running.reverts).into_iter();
     undoes.into_iter().chain(of_branches).chain(of_unmerged_code(diff, facts)).collect()
 }

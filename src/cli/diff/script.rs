@@ -182,6 +182,10 @@ impl<'a> ScriptFile<'a> {
         notes.push(match release.steps.len() {
             0 => format!("{name} has no steps, because nothing would change."),
             _ if is_listed => format!("{name} has these steps."),
+            // The script ends at its first stop.
+            _ if release.first_stop().is_some() => {
+                format!("To go on with {}, run `sh {}`.", release.label, shell::argument(&name))
+            }
             count => format!(
                 "To deploy {} in {}, run `sh {}`.",
                 release.label,

@@ -3,6 +3,7 @@
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::spec::ServiceSpec;
+use swarm_plan_core::unused::RESTORE_LOCK_SUFFIX;
 use swarm_plan_lint::deploy_tools::command::{SOME_STACK, SuggestedCommand, SwarmSelection};
 use swarm_plan_lint::deploy_tools::{DeployFlags, ResolveImage};
 use swarm_plan_lint::rules::advice::SuggestedAction;
@@ -164,11 +165,21 @@ impl<'a> CommandWriter<'a> {
         let swarm = stops::writers_of(&dumped)
             .iter()
             .fold(swarm, |command, it| command.option("--stopped", &it.name));
+        let swarm =
+            self.known_locks().iter().fold(swarm, |command, it| command.option("--lock", it));
         Verification {
             stack: self.reading_stack("verify-stack").option("--stack", self.facts.diff.name),
             // `sudo` would drop the variables, so the stack is read without it.
             swarm: swarm.behind(self.sudo),
         }
+    }
+
+    /// Returns the names of the locks that the swarm has, and of those that the steps create.
+    fn known_locks(&self) -> Vec<String> {
+        let configs = self.facts.diff.running.configs.iter().map(|(name, _)| name);
+        let existing = configs.filter(|it| it.ends_with(RESTORE_LOCK_SUFFIX)).cloned();
+        let created = self.facts.restores().pending.iter().filter(|it| it.new_lock.is_some());
+        existing.chain(created.map(|it| name_of_lock(&it.database))).collect()
     }
 
     /// Returns the command that removes the lock of a `database`.

@@ -53,7 +53,7 @@ impl Release {
     /// Returns the text of the script. The paths in its commands start at `directory`.
     pub(crate) fn script(&self, directory: &Path, hashes: &dyn ReviewHashes) -> String {
         // Only the next review can tell whether a person has done what a stop asks for.
-        let stop = self.steps.iter().position(|it| it.action == StepAction::Wait);
+        let stop = self.first_stop();
         let step_count = stop.unwrap_or(self.steps.len());
 
         let mut parts = vec![format!("{RELEASE_SCRIPT_START}{HEADER}")];
@@ -71,6 +71,11 @@ impl Release {
         }
         parts.push(stop.map_or_else(|| self.ending(), |index| waiting(&self.steps[index], index)));
         parts.join("\n\n") + "\n"
+    }
+
+    /// Returns the index of the first step that waits for a person.
+    pub(crate) fn first_stop(&self) -> Option<usize> {
+        self.steps.iter().position(|it| it.action == StepAction::Wait)
     }
 
     /// Returns the lines that follow the last step.

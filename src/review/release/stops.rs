@@ -72,9 +72,11 @@ pub(super) fn for_restore(
         writers.filter(is_foreign),
         facts,
     ));
-    instructions.push(
-        "To give up instead, revert the commit that has moved the database.".to_owned().into(),
-    );
+    if restores.iter().all(|it| it.can_return) {
+        instructions.push(
+            "To give up instead, revert the commit that has moved the database.".to_owned().into(),
+        );
+    }
     stop(format!("restore the data {}", places.join(", and ")), restores, instructions, facts)
 }
 

@@ -55,6 +55,8 @@ pub enum ActionCost {
     CallersOfName(Vec<String>),
     /// Clients that send no password are refused.
     AnonymousClients,
+    /// The callers of a database would start before it has its data.
+    EmptyDatabase,
     /// The service does not work without these further settings.
     Needs(Vec<&'static str>),
     /// The only task stops before its replacement starts.
@@ -106,7 +108,9 @@ impl ActionCost {
             | Self::FilesOfTask
             | Self::FilesOfMount
             | Self::FilesOfOldVolume => CostRole::DataCaveat,
-            Self::AnonymousClients | Self::FileOfClones => CostRole::Preparation,
+            Self::AnonymousClients | Self::EmptyDatabase | Self::FileOfClones => {
+                CostRole::Preparation
+            }
             Self::EnvFilesOfClones(_) => CostRole::Precondition,
             Self::AliasOfRunningService
             | Self::DefaultNetwork
@@ -230,6 +234,9 @@ impl fmt::Display for ActionCost {
             }
             Self::EnvFilesOfClones(1) => "once your deploy and scripts get it from elsewhere",
             Self::EnvFilesOfClones(_) => "once your deploy and scripts get them from elsewhere",
+            Self::EmptyDatabase => {
+                "restore the data first, or the callers will use an empty database"
+            }
             Self::AnonymousClients => {
                 "give the credentials to the clients first, or they will be rejected"
             }

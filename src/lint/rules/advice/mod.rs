@@ -77,6 +77,8 @@ pub enum SuggestedAction<'a> {
     Recreate(&'a ServiceSpec, &'a SharedPaths),
     /// Remove a config, a secret or a network.
     RemoveObject(&'a Unused, &'a ObjectUsers<'a>),
+    /// Remove the lock of a database that waits for its restore.
+    Unlock,
     /// Remove a stack.
     RemoveStack,
     /// Like `RemoveStack`, for one whose services are known, as are the `others` of its swarm.
@@ -241,6 +243,7 @@ impl SuggestedAction<'_> {
             Self::RequireLogin => losses.push(ActionCost::AnonymousClients),
             Self::Untrack => losses.push(ActionCost::FileOfClones),
             Self::UntrackEnvFiles(count) => losses.push(ActionCost::EnvFilesOfClones(*count)),
+            Self::Unlock => losses.push(ActionCost::EmptyDatabase),
             Self::RemoveStack => losses.push(ActionCost::Stack),
             Self::RemoveOrphanedStack { specs, others } => losses = of_stack(specs, others),
             Self::FreePort => losses.push(ActionCost::PortUntilDeploy),

@@ -23,6 +23,8 @@ pub struct Restore {
     pub new_lock: Option<String>,
     /// Whether the database still runs on its old storage, so that its writers have to stop for the dump.
     pub needs_dump: bool,
+    /// Whether a revert would bring the old data back.
+    pub can_return: bool,
     /// The services that call it now or after the deploy, in any stack.
     pub callers: BTreeSet<String>,
     pub writers: Vec<Writer>,

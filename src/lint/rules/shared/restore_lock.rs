@@ -16,8 +16,8 @@ const MAX_NAME: usize = 64;
 /// The digits of the hash that tells two shortened names apart.
 const NAME_HASH_DIGITS: usize = 8;
 
-/// The content of a lock whose old storage cannot be told from the new one.
-const UNKNOWN_STORAGE: &str = "old-storage=unknown";
+/// The content of a lock whose old storage cannot be told from the new one, or ends with its task.
+pub(super) const UNKNOWN_STORAGE: &str = "old-storage=unknown";
 
 /// A lock that exists.
 #[derive(Clone, Copy)]
@@ -51,7 +51,12 @@ impl<'a> RestoreLock<'a> {
 
     /// Whether the data may still be where the running `spec` has it, so that it may have changed since the dump.
     pub(crate) fn may_record(self, spec: &ServiceSpec) -> bool {
-        self.records(spec) || self.has_content(UNKNOWN_STORAGE)
+        self.records(spec) || !self.has_record()
+    }
+
+    /// Whether it names a storage to which the database could return.
+    pub(crate) fn has_record(self) -> bool {
+        !self.has_content(UNKNOWN_STORAGE)
     }
 
     /// Returns the service that a deploy of these `specs` takes back to the old storage. After the revert of a rename, it
@@ -86,7 +91,9 @@ pub fn name_of_lock(service: &str) -> String {
 pub(super) fn content_of_lock(old: &ServiceSpec, new: &ServiceSpec) -> String {
     // A drained node moves a task although the spec names the same place. The next job would take that for a revert.
     let record = storage_record(old);
-    if record == storage_record(new) { UNKNOWN_STORAGE.to_owned() } else { record }
+    let has_volume = DataDirectory::of(old)
+        .map_or_else(|| data_mounts(old).next().is_some(), |it| it.location().is_some());
+    if has_volume && record != storage_record(new) { record } else { UNKNOWN_STORAGE.to_owned() }
 }
 
 /// Identifies the place of a service's data. It is a hash, because a path can be private.

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::cluster::TaskState;
-use swarm_plan_core::cluster::running::{RunningService, belongs_to_stack};
+use swarm_plan_core::cluster::running::{DeployedState, RunningService, belongs_to_stack};
 use swarm_plan_core::image::Kind;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::stack::Stack;
@@ -15,7 +15,7 @@ use crate::rules::framework::finding::{Finding, LeftData};
 use crate::rules::framework::restore::{AbandonedRestore, Restore, Restores, Writer};
 use crate::rules::shared::clusters::store;
 use crate::rules::shared::order::Dependencies;
-use crate::rules::shared::restore_lock::{RestoreLock, content_of_lock};
+use crate::rules::shared::restore_lock::{RestoreLock, UNKNOWN_STORAGE, content_of_lock};
 
 /// Finds the callers of the databases of one deploy.
 pub(crate) struct DatabaseCallers<'a> {
@@ -77,6 +77,7 @@ impl Restores {
                 let needs_dump = moved.as_ref().is_some_and(|it| lock.may_record(it.old));
                 restores.pending.push(Restore {
                     needs_dump,
+                    can_return: lock.has_record(),
                     ..Restore::new(database, moved.as_ref(), &callers)
                 });
             }
@@ -84,8 +85,13 @@ impl Restores {
         for (database, moved) in &moves {
             let restore = Restore::new(database, Some(moved), &callers);
             if !restore.callers.is_empty() {
-                let new_lock = Some(content_of_lock(moved.old, moved.new));
-                restores.pending.push(Restore { new_lock, needs_dump: true, ..restore });
+                let content = content_of_lock(moved.old, moved.new);
+                restores.pending.push(Restore {
+                    can_return: content != UNKNOWN_STORAGE,
+                    new_lock: Some(content),
+                    needs_dump: true,
+                    ..restore
+                });
             }
         }
 
@@ -113,7 +119,7 @@ impl Restore {
                 .iter()
                 .flat_map(|it| &it.all)
                 .any(|it| it.state == TaskState::Running);
-            match replicas_of_writer(service) {
+            match replicas_of_writer(service, all_callers.diff.running) {
                 Some(replicas) => writers.push(Writer { name, replicas, has_task }),
                 None if has_task => unscalable_callers.push(name),
                 None => {}
@@ -126,6 +132,7 @@ impl Restore {
             data,
             new_lock: None,
             needs_dump: false,
+            can_return: false,
             callers,
             writers,
             unscalable_callers,
@@ -144,14 +151,22 @@ pub(crate) fn returning_service<'a>(lock: RestoreLock, diff: &Diff<'a>) -> Optio
         .running
         .service(lock.database)
         .is_none_or(|it| belongs_to_stack(&it.spec.labels, diff.name));
-    if is_own { lock.returning_service(diff.specs) } else { None }
+    // If somebody has started the writers in spite of the lock, the new storage has data that a return would lose.
+    let has_new_data = diff.running.service(lock.database).is_some_and(|database| {
+        let mut callers =
+            diff.running.services.values().filter(|it| lifetime::calls(&it.spec, &database.spec));
+        !lock.records(&database.spec)
+            && callers.any(|it| replicas_of_writer(it, diff.running) > Some(0))
+    });
+    if is_own && !has_new_data { lock.returning_service(diff.specs) } else { None }
 }
 
-/// Returns the replicas of a caller, unless it cannot be scaled to 0, ends by itself, or is a database too.
-fn replicas_of_writer(service: &RunningService) -> Option<u64> {
+/// Returns the replicas of a caller in a `swarm`, unless it cannot be scaled to 0, ends by itself, or is a database too.
+fn replicas_of_writer(service: &RunningService, swarm: &DeployedState) -> Option<u64> {
     let Mode::Replicated(mode) = &service.spec.mode else { return None };
+    let all = swarm.services.values().map(|it| &it.spec);
     let is_writer =
-        !service.is_database() && Lifetime::of_spec(&service.spec, []) != Lifetime::OneShot;
+        !service.is_database() && Lifetime::of_spec(&service.spec, all) != Lifetime::OneShot;
     is_writer.then(|| mode.replicas.unwrap_or(1))
 }
 

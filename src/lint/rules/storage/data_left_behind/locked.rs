@@ -7,7 +7,7 @@ use swarm_plan_core::swarm::lifetime::calls;
 use crate::behavior::message_format::backticked;
 use crate::deploy_tools::ReleaseMode;
 use crate::deploy_tools::command::SuggestedCommand;
-use crate::rules::framework::finding::Help;
+use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::restore_lock::{RestoreLock, name_of_lock};
 
@@ -34,8 +34,11 @@ pub(super) fn check(lock: RestoreLock, diff: &Diff, stack: &Stack, context: &mut
     let subject = specs().find(|(_, it)| it.name == lock.database).or_else(first_caller);
     let Some(service) = subject.and_then(|(key, _)| stack.service(key)) else { return };
 
-    let unlock = SuggestedCommand::docker(&context.swarm_selection(), "config rm")
-        .argument(&name_of_lock(lock.database));
+    let unlock = SuggestedAction::Unlock.help_with_caveats(format!(
+        "run `{}`",
+        SuggestedCommand::docker(&context.swarm_selection(), "config rm")
+            .argument(&name_of_lock(lock.database))
+    ));
     let message = format!(
         "{} is waiting for its restore, but `docker stack deploy` will start its callers",
         backticked(lock.database)
@@ -45,8 +48,5 @@ pub(super) fn check(lock: RestoreLock, diff: &Diff, stack: &Stack, context: &mut
         .with_acceptance_keys([ACCEPTANCE_KEY.to_owned()])
         .report(service.name.place, message);
     finding.service = Some(service.name.value.clone());
-    finding.help(
-        Help::from(format!("restore the data, and then run `{unlock}`"))
-            .or("deploy with `diff --script`, which holds the callers back"),
-    );
+    finding.help(unlock.or("deploy with `diff --script`, which holds the callers back"));
 }
