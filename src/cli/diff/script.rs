@@ -125,7 +125,7 @@ fn explain(OutsideDeploy { command, mismatch, names }: &OutsideDeploy) -> String
         format!("{difference}; run {path}, or export what it should set")
     } else {
         format!(
-            "{difference}; put `diff --script` and its script in place of the deploy line, {path}:{line}"
+            "{difference}; put `diff --script` with `-c`, and its script, in place of the deploy line, {path}:{line}"
         )
     }
 }

@@ -131,10 +131,16 @@ impl ShellComparison<'_> {
             let Some(text) = self.text(&file.path) else { continue };
             let has_export =
                 |start: usize| text[..start].trim_end_matches([' ', '\t']).ends_with("export");
+            // An indented line is probably inside a condition.
+            let lines: Vec<_> = text.lines().collect();
+            let is_indented =
+                |line: usize| lines.get(line - 1).is_some_and(|it| it.starts_with([' ', '\t']));
             let assignments = shell_file::as_meant(&text).assignments.into_iter();
             names.extend(
                 assignments
-                    .filter(|it| *exports_all || has_export(it.range.start))
+                    .filter(|it| {
+                        (*exports_all || has_export(it.range.start)) && !is_indented(it.line)
+                    })
                     .map(|it| it.name),
             );
         }
