@@ -3,6 +3,28 @@
 //! The text is parsed as a whole, so an alias can use an anchor of an earlier file. The result is then divided into a
 //! document for each file, because findings, comments and fixes belong to a file. A value that comes through an alias
 //! keeps the span of its anchor, which can therefore be in another source than its document.
+//!
+//! A deploy can also join files with `-c <(cat common.yml stack.yml)`, or write them to a file that it then deploys.
+//! Several `-c` options are different: Docker parses each file by itself, and merges the results. Only the deploy script
+//! shows that files are joined, so none are with `discover = false`.
+//!
+//! Joining has its own mistakes:
+//!
+//! | Mistake | What Docker does |
+//! |---|---|
+//! | Two files have the same top-level key | Rejects the text. Before version 28, the last key replaces the others. |
+//! | A later file starts with `---` | Ignores everything after that line |
+//! | A file doesn't end with a line break | Reads its last line and the next file's first line as one |
+//! | A later file starts with a byte order mark | Rejects the text |
+//!
+//! What is reported depends on how much of the text is known:
+//!
+//! - If the script joins the files with `cat` or `>>`, and adds only empty lines, comments or `envsubst`, the anchors of
+//!   earlier files are known, and the mistakes are reported.
+//! - If it also filters or edits the result, prints a `version`, replaces words in a part with `sed`, or appends a part
+//!   under a condition, the anchors are known, but the mistakes are not reported.
+//! - If it prints other text before a file, or appends it to a file with unknown content, a missing anchor is no error
+//!   either.
 
 mod parts;
 mod tree;

@@ -1,5 +1,21 @@
 //! Heuristics for files that no deploy command names: which are stacks anyway, and why the others
 //! are skipped.
+//!
+//! A file needs no heuristic if the settings or the command line name it, or if a deploy command
+//! does and it isn't excluded. Any other file is skipped if it looks like a sample, a vendored or old
+//! copy, or a file for Compose. Otherwise, its name, location and content decide:
+//!
+//! - A file with Swarm's keys, such as `deploy.placement`, is a stack. So is one named `stack.yml`,
+//!   even if it holds JSON or links to another file in the repository.
+//! - A file without Swarm's keys is a stack if most of the files around it have them, unless it is
+//!   meant for Compose.
+//! - A file with `core` or `base` in its name can complete its neighbors, unless it is deployed
+//!   alone. In a partial stack, an undeclared network is no error, because the other file might
+//!   declare it. An invalid constraint still is, because Docker only appends constraints.
+//! - A base file for `extends` is no stack if it leaves the image to the file that extends it, or has
+//!   a name such as `common.yml`.
+//! - A file with `!reset` or `!override` is an override that Compose merges, unless a command or an
+//!   entry of the settings gives it straight to Docker (see the rule `merge-tag-ignored`).
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
