@@ -93,14 +93,10 @@ pub(super) enum CliCommand {
     Ports(ports::Arguments),
     /// Print the merged stack, like `docker stack config`
     Config(config::Arguments),
-    /// Print the specs that Docker will send to the manager, as JSON
-    Specs(specs::Arguments),
     /// List, search or explain rules
     Rules(rules::Arguments),
     /// Explain an error message from Docker
     Explain(explain::Arguments),
-    /// List the JSON schemas, or print one
-    Schema(schema::Arguments),
     /// Create `swarm-plan.toml` and `nodes.yml`, or install the Git hook
     Init(init::Arguments),
     /// List a stack in `swarm-plan.toml`, with the settings it needs
@@ -118,6 +114,10 @@ pub(super) enum CliCommand {
         #[arg(long = "clientProcessId", value_name = "PID", hide = true)]
         client_process_id: Option<String>,
     },
+    /// Print the specs that Docker will send to the manager, as JSON
+    Specs(specs::Arguments),
+    /// List the JSON schemas, or print one
+    Schema(schema::Arguments),
     /// Print the completion script for a shell
     Completions(completions::Arguments),
     /// Generate man pages

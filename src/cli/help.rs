@@ -158,7 +158,7 @@ const COMMAND_GROUPS: &[(&str, &str)] = &[
     ("Commands for a running swarm", "watch"),
     ("Commands for reference", "ports"),
     ("Commands for setup", "init"),
-    ("Commands for your editor and shell", "lsp"),
+    ("Commands for scripts and packagers", "specs"),
 ];
 
 /// The heading of each group, and the long names of its options.

@@ -48,6 +48,16 @@ fn the_commands_for_each_change_come_first() {
 }
 
 #[test]
+fn the_commands_for_scripts_and_packagers_come_last() {
+    let help = String::from_utf8(run("swarm-plan --help", &root(), "").stdout).unwrap();
+    let mut groups = help.split("\n\n").skip_while(|it| !it.contains("for scripts and packagers"));
+    let names =
+        groups.next().unwrap().lines().skip(1).filter_map(|it| it.split_whitespace().next());
+    assert_eq!(names.collect::<Vec<_>>(), ["specs", "schema", "completions", "man"]);
+    assert!(groups.all(|it| !it.starts_with("Commands")), "{help}");
+}
+
+#[test]
 fn diff_lists_the_flags_of_a_deploy() {
     let help = String::from_utf8(run("swarm-plan diff -h", &root(), "").stdout).unwrap();
     for flag in ["--prune", "--resolve-image", "--with-registry-auth"] {
