@@ -42,7 +42,7 @@
 //!
 //! - It must run on a worker or on several nodes.
 //! - Every deploy runs the client outside the swarm: with `DOCKER_HOST=ssh://…`, or on a
-//!   [hosted runner](../scripts.md#hosted-runners), as a deploy action does.
+//!   [hosted runner](variable-not-passed.md#details), as a deploy action does.
 //! - It can run on any of several nodes, according to your stack file or inventory.
 //! - The deploy passes the stack as `-c <(…)`. The path then starts in `/dev/fd`, so no node has it.
 //!

@@ -45,8 +45,22 @@
 //! - A variable without a default is set in one environment's env file, but missing from another's.
 //! - Several commands deploy the same stack, and one of them doesn't load the env file that another
 //!   one uses.
-//! - Only jobs on [hosted runners](../scripts.md#hosted-runners) deploy the stack, and none of their steps sets a
-//!   variable without a default.
+//! - Only jobs on hosted runners deploy the stack, and none of their steps sets a variable without a
+//!   default. A variable in `build`, or in a value that a later file replaces, counts only if it is
+//!   required. The warning names a similar variable that the job sets and nothing uses.
+//!
+//! A job is hosted if it is in `.github/workflows`, runs on one of GitHub's own labels such as
+//! `ubuntu-latest`, and has no `container`. Its machine is new, and is no node of your swarm. The
+//! known deploy actions run the Docker client there. A command behind `ssh`, or in the script of an
+//! action such as `appleboy/ssh-action`, runs on the server instead.
+//!
+//! A hosted job gets no warning if it might set any variable. That is the case with:
+//!
+//! - an action or a program that swarm-plan doesn't know, or a script that isn't a shell script of
+//!   the repository
+//! - an input that the known releases of a deploy action don't have
+//! - a reusable workflow, or files from an artifact or a cache
+//! - a secret or a program's output that is written whole to an env file or to `$GITHUB_ENV`
 //!
 //! ## Source
 //!
