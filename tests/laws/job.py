@@ -2,7 +2,7 @@
 """job.py SWARM-PLAN [--only WORD] [--one-in N]: does the deploy job stop for what a Git diff warns about?
 
 For each change, a mock manager runs the earlier version. If `diff HEAD~1 --new --fail-on warning` then fails with a finding,
-the two checks of the deploy job in docs/ci.md must not both pass. The job must pass again once the change runs and is reverted,
+the two checks of the deploy job in docs/deploying.md must not both pass. The job must pass again once the change runs and is reverted,
 unless a Git diff warns about the revert too, so that a problem never blocks its own repair.
 
 The changes are the examples of the rule pages, and `EDITS`. Those with an inventory are left out, because the mock has other

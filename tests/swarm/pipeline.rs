@@ -32,7 +32,7 @@ pub fn publish(swarm: &Swarm, build: &str, tag: &str) -> String {
 }
 
 pub fn workflow_of_the_manual() -> String {
-    let manual = read(&root().join("docs/ci.md"));
+    let manual = read(&root().join("docs/deploying.md"));
     let section = manual.split_once("## A deploy job").unwrap().1;
     section.split("```").nth(1).unwrap().trim_start_matches("yaml\n").to_owned()
 }

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from mocks import Engine, Run, commit, put, run
 
-MANUAL = (Path(os.environ["LIB"]).parents[2] / "docs/ci.md").read_text()
+MANUAL = (Path(os.environ["LIB"]).parents[2] / "docs/deploying.md").read_text()
 CHECK, DIFF = re.findall(r"- run: swarm-plan (.*)", MANUAL.partition("## A deploy job")[2])
 STACK = """
 services:

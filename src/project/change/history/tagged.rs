@@ -61,6 +61,8 @@ impl TaggedCommit {
     }
 
     /// Returns it if it is of another branch, whose changes `HEAD` of the repository at `root` might lack.
+    ///
+    /// The branch counts as merged if a commit of `HEAD` has its version of every file that it changed, or the same patches.
     pub(super) fn if_unmerged(&self, root: &Path) -> Option<&CommitLabel> {
         let RunningCommit::OtherBranch(commit) = &self.commit else { return None };
         let is_merged =

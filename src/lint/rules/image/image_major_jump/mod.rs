@@ -47,7 +47,7 @@
 //! Some applications can upgrade their own data, but only one major version at a time. In that case, the finding names
 //! the version to deploy first, and you can keep the volume.
 //!
-//! To upgrade PostgreSQL, run the [deploy job](../ci.md#a-deploy-job) three times. These steps assume the stack `shop`.
+//! To upgrade PostgreSQL, run the [deploy job](../deploying.md#a-deploy-job) three times. These steps assume the stack `shop`.
 //!
 //! 1. Change the image and the volume's name, and add the comment, as shown above. For PostgreSQL 18 and later, mount
 //!    the volume at `/var/lib/postgresql`. Remove any scripts from `/docker-entrypoint-initdb.d`, because the dump has
