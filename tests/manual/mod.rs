@@ -184,7 +184,7 @@ fn every_setting_is_documented() {
 
 #[test]
 fn every_key_that_swarm_ignores_is_listed() {
-    let page = read(&root().join("docs/from-compose.md"));
+    let page = read(&root().join("docs/migrating.md"));
     let (_, rest) = page.split_once("## Keys that Swarm ignores").unwrap();
     let (section, _) = rest.split_once("\n## ").unwrap();
 
@@ -192,5 +192,5 @@ fn every_key_that_swarm_ignores_is_listed() {
         SERVICE.keys.iter().filter(|it| !matches!(it.usage, Usage::Used | Usage::Forbidden(_)));
     let missing: Vec<_> =
         ignored.map(|it| it.name).filter(|it| !section.contains(&format!("`{it}`"))).collect();
-    assert!(missing.is_empty(), "docs/from-compose.md lacks {missing:?}");
+    assert!(missing.is_empty(), "docs/migrating.md lacks {missing:?}");
 }
