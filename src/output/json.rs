@@ -56,7 +56,9 @@ struct Stack<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, schemars(extend("enum" = schema::settings::tool_names())))]
     deployed_with: Option<&'static str>,
-    /// How sure it is that the stack exists. `from` has the place.
+    /// How sure it is that the stack exists. `from` has the place. `deployed`: `swarm-plan.toml`, a deployment tool or
+    /// a deploy command names it. `described`: a deploy command in documentation or in a stack file's comments names
+    /// it. `resembles`: only the name, location or contents of a file suggest it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, schemars(with = "Option<schema::findings::DeployEvidenceSchema>"))]
     evidence: Option<DeployEvidence>,
