@@ -2,6 +2,11 @@
 //!
 //! Its format is unknown, so a word is masked unless it is the name of a setting, a short number or a switch. The masks
 //! of a [`script`](super::script) are a second layer, which can only hide more.
+//!
+//! A line's first word is a name if a value follows and the word doesn't look generated. Both versions of the file must
+//! have that word, unless `=` or `:` comes next. Quantities and switches are shown unless an earlier word or a key
+//! above the line sounds secret, so `password = 4821` becomes `password = ***`. A boolean is also shown as the only
+//! value of any name. The names in a block or a section of secrets are masked too.
 
 use std::ops::Range;
 use std::sync::LazyLock;

@@ -2,7 +2,8 @@
 //!
 //! Free text is the value of a variable, a label or an option, or a word of a command. It is split into `pieces`. A piece
 //! is public if Git has it, if it is a name, or if its `shape` is common. [`PrivateText`] holds that knowledge for one
-//! stack. A snapshot has a `hash` in the place of each private piece.
+//! stack. A snapshot has a `hash` in the place of each private piece. Of a running value, a report shows the pieces
+//! that a commit has, as in `redis://:***@cache/0`.
 //!
 //! What comes from an env file that Git ignores is `withheld`, even where a name would be public. `naming` prints the
 //! variable in the place of a private value.

@@ -1,4 +1,7 @@
 //! Tells the numbers in a command that can be a PIN from those whose meaning is plain.
+//!
+//! Without the whole history, a number of four or five digits that only a running command has is private, unless it is
+//! a port, or follows an option such as `--port` or `--timeout`.
 
 use crate::private::pieces;
 

@@ -3,6 +3,17 @@
 //!
 //! Unlike the rule in the parent module, this needs neither a swarm nor specs, so it also holds for a stack that Docker
 //! rejects. Pieces are compared in small letters, because a message has a host in those.
+//!
+//! With a swarm or a snapshot, reports still show images and the hosts that a proxy serves, so that a release can be
+//! reviewed. They print `${NAME}` instead if that name sounds secret, if the host looks generated, or if the change
+//! puts the variable there. A variable counts as new unless it has been there since a commit that is older than the
+//! service's last update, or the service already has its value, and that reads as words. A shallow clone can rarely
+//! prove the first. `watch` hides such a tag only if it looks generated. `plan --down`, `--drain` and `--maintenance`
+//! describe what runs, and hide only a generated host.
+//!
+//! A finding about a line of an ignored file names only the variable. In other findings, short numbers and everyday
+//! words stay, or `STORAGE=/var/data` would put masks into every help that has `/var/lib/postgresql/data`. So do
+//! published ports, which anyone who reaches the nodes can find.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, Range};

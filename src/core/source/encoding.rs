@@ -2,6 +2,10 @@
 //!
 //! The text never starts with the file's byte order mark. Code that cares about the mark, such as a rule about
 //! shells or the writer of a fix, looks for it in the bytes.
+//!
+//! Text is read as Docker reads a stack file: as UTF-8, or as UTF-16 with a byte order mark. A script in UTF-16 without
+//! a mark therefore has no commands. An `env_file` must be UTF-8, but if Compose prints the stack, its comments can
+//! have any encoding.
 
 use encoding_rs::{Encoding, UTF_8};
 
