@@ -10,7 +10,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 /// A limit on how much of an input is checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Limit {
-    /// The work for one script, in about the bytes that it copies.
+    /// The work for one script, in about the bytes that it copies. That is about 100,000 commands. Beyond it, only
+    /// single-line deploy commands without variables are recognized.
     ScriptWork,
     /// The paths through a script that are followed at once.
     ScriptPaths,

@@ -3,6 +3,12 @@
 //! Start at `run`: `stack_selection` finds the stacks, `findings` judges them, and `print` writes the report.
 //! Options add steps: `fix` for `--fix` and `--diff`, `new_findings` for `--new` and `--changed`, and `gate` for a CI
 //! job. Before `run`, `hook` adapts the arguments to a commit or a push, with the help of `pre_commit` and `push`.
+//!
+//! `Project::open_before` discovers the stacks. With `--new`, `RepositoryChange::open` matches them with those of the
+//! base commit. `StacksToCheck::report` loads each stack and links it to the others on its swarm, then `prepare` builds
+//! its specs and `judge` runs the rules. `RepositoryReport::settle` merges duplicates and hides what a baseline
+//! accepts, `RepositoryChange::compare` marks what is new, and `CheckResults::verdict` decides. The language server
+//! builds the same `RepositoryReport` from its unsaved buffers.
 
 mod arguments;
 mod checked_stack;

@@ -2,6 +2,15 @@
 //!
 //! Start at `run`. Each swarm passes through `prepare` and then `simulate`, and `print` writes one report on all of
 //! them.
+//!
+//! Stacks compete for nodes, so they are grouped by swarm, and those that were not chosen still take up room. `prepare`
+//! reads or assumes the nodes, and resolves `--add`, `--down` and `--drain`. A `PlannedSwarm` has the specs of all
+//! stacks that Docker accepts, and the findings of the chosen ones. `simulate` has the core's `plan` place the tasks,
+//! and lists the problems. A simulated failure is only a risk if it depends on a guess, such as assumed nodes. `print`
+//! decides one verdict for all swarms.
+//!
+//! With `--maintenance`, each node of the finished plan is drained in turn, and the status of those steps replaces that
+//! of the deploy.
 
 mod arguments;
 mod named_nodes;
