@@ -176,7 +176,7 @@ impl<'a> CommandWriter<'a> {
 
     /// Returns the names of the locks that the swarm has, and of those that the steps create.
     fn known_locks(&self) -> Vec<String> {
-        let configs = self.facts.diff.running.configs.iter().map(|(name, _)| name);
+        let configs = self.facts.diff.running.configs.keys();
         let existing = configs.filter(|it| it.ends_with(RESTORE_LOCK_SUFFIX)).cloned();
         let created = self.facts.restores().pending.iter().filter(|it| it.new_lock.is_some());
         existing.chain(created.map(|it| name_of_lock(&it.database))).collect()

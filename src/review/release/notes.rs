@@ -18,7 +18,7 @@ pub(super) fn of_steps(steps: &[Step], facts: ReleaseFacts) -> Vec<String> {
     for step in steps {
         match step {
             Step::AwaitRestore(restores) if !waits_for_dump => {
-                notes.extend(last_chance_to_dump(restores, facts))
+                notes.extend(last_chance_to_dump(restores, facts));
             }
             Step::Remove { specs, is_for_heir, .. } => {
                 notes.extend(

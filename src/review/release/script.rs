@@ -14,7 +14,7 @@ use crate::review::release::{Release, ReleaseStep, StepAction, Verification};
 const WAITING: u8 = 3;
 
 /// Follows the first comment. The directive is for quoted names.
-const HEADER: &str = r#"
+const HEADER: &str = r"
 #
 # It replaces only the `docker stack deploy` line of your deploy script. It
 # builds no image, logs in to no registry, and creates no external object.
@@ -27,7 +27,7 @@ if [ $# -gt 0 ]; then
   echo 'This script takes no arguments. To go on with a release, run the' >&2
   echo 'deploy job again, which reviews what is left.' >&2
   exit 2
-fi"#;
+fi";
 
 /// Announces a step, and ends the script after a failed one.
 const FUNCTIONS: &str = r#"begin() {

@@ -25,4 +25,4 @@ for task in engine.tasks:
     engine.set_state(task, "running")
 put("stack.yml", STACK.replace("1.4", "1.5"))
 commit()
-run(JOB).exits(0).lacks("still runs")
+run(JOB).exits(0).says("Ignored by a comment").lacks("migration `shop_api`")

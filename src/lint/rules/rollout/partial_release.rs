@@ -55,8 +55,10 @@ impl PartialRelease {
             .map(|it| it.name.clone())
             .collect();
         let dependencies = Dependencies::of(stack, context.calls());
+        let before = |key: &String| dependencies.predecessors(&Namespace(diff.name).qualify(key));
+        let predecessors = keys.iter().map(|key| (key.clone(), before(key))).collect();
         let stack_name = diff.name.to_owned();
-        let mut release = Self { keys, obstacle, failing, dependencies, stack_name, deploy };
+        let mut release = Self { keys, obstacle, failing, predecessors, stack_name, deploy };
         release.hold_back_followers();
         Some(Box::new(release))
     }
@@ -65,9 +67,7 @@ impl PartialRelease {
     fn hold_back_followers(&mut self) {
         let namespace = Namespace(&self.stack_name);
         for failing in &self.failing {
-            let follows = |key: &mut String| {
-                self.dependencies.follows_any(&namespace.qualify(key), |it| it == failing)
-            };
+            let follows = |key: &mut String| self.predecessors[key.as_str()].contains(failing);
             for key in self.keys.extract_if(.., follows) {
                 self.obstacle.get_or_insert_with(|| {
                     format!(

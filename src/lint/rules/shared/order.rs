@@ -198,9 +198,15 @@ impl Dependencies {
         self.all_before(services).into_iter().filter(|it| self.migrations.contains(*it)).collect()
     }
 
+    /// Returns the services that the order puts before a `service`, also through others.
+    pub(crate) fn predecessors(&self, service: &str) -> Vec<String> {
+        let before = self.all_before(vec![service]).into_iter();
+        before.filter(|it| *it != service).map(str::to_owned).collect()
+    }
+
     /// Whether the order puts a service after one that passes a `test`, also through others.
     pub fn follows_any(&self, service: &str, test: impl Fn(&str) -> bool) -> bool {
-        self.all_before(vec![service]).into_iter().any(|it| it != service && test(it))
+        self.predecessors(service).iter().any(|it| test(it))
     }
 
     /// Removes the services from `steps` that can be deployed at any time.

@@ -1,10 +1,11 @@
 //! What a few rules tell a later step about their findings.
 
+use std::collections::BTreeMap;
+
 use crate::behavior::calls::route::RouteFault;
 use crate::deploy_tools::command::SuggestedCommand;
 use crate::rules::framework::finding::{Finding, FindingCause};
 use crate::rules::framework::shared_cause::SharedCause;
-use crate::rules::shared::order::Dependencies;
 
 /// Something that a rule knows about one finding, and that a later step asks for. Most findings have none.
 #[derive(Clone, Debug)]
@@ -88,7 +89,8 @@ pub struct PartialRelease {
     pub obstacle: Option<String>,
     /// The names of the services that are failing, and that it leaves as they are.
     pub failing: Vec<String>,
-    pub dependencies: Dependencies,
+    /// For each key, the names of the services that the order puts before it.
+    pub predecessors: BTreeMap<String, Vec<String>>,
     pub stack_name: String,
     pub deploy: SuggestedCommand,
 }
