@@ -55,9 +55,9 @@ impl Restores {
         stack: &Stack,
         dependencies: impl FnOnce() -> Dependencies,
     ) -> Self {
-        let mut moves = moved_databases(findings, diff, stack);
+        let mut by_database = moved_databases(findings, diff, stack);
         let locks = RestoreLock::all(diff.running, diff.specs);
-        if moves.is_empty() && locks.is_empty() {
+        if by_database.is_empty() && locks.is_empty() {
             return Self::default();
         }
 
@@ -66,14 +66,14 @@ impl Restores {
         for lock in locks {
             let database = lock.database;
             if let Some(spec) = returning_service(lock, diff) {
-                moves.remove(spec.name.as_str());
+                by_database.remove(spec.name.as_str());
                 restores.abandoned.push(AbandonedRestore {
                     database: database.to_owned(),
                     returning: spec.name.clone(),
                 });
             } else {
                 // A retry with another volume keeps the lock, and with it the record of the first storage.
-                let moved = moves.remove(database);
+                let moved = by_database.remove(database);
                 let needs_dump = moved.as_ref().is_some_and(|it| lock.may_record(it.old));
                 restores.pending.push(Restore {
                     needs_dump,
@@ -82,7 +82,7 @@ impl Restores {
                 });
             }
         }
-        for (database, moved) in &moves {
+        for (database, moved) in &by_database {
             let restore = Restore::new(database, Some(moved), &callers);
             if !restore.callers.is_empty() {
                 let content = content_of_lock(moved.old, moved.new);
@@ -191,9 +191,9 @@ fn moved_databases<'a, 'f>(
         Some(DatabaseMove { old, new: diff.specs.services.get(key)?, data: data.clone() })
     });
 
-    let mut moves = BTreeMap::new();
+    let mut by_database = BTreeMap::new();
     for database in moved {
-        moves.entry(database.new.name.as_str()).or_insert(database);
+        by_database.entry(database.new.name.as_str()).or_insert(database);
     }
-    moves
+    by_database
 }

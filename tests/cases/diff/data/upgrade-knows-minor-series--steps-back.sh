@@ -27,7 +27,7 @@ change mongo:8.0 mongo:6.0 /data/db
 exits 1; says 'MongoDB 6 will not start'
 
 # A comment still names only the major version.
-change mongo:5.0 mongo:8.0 /data/db
+change mongo:6.0 mongo:8.2 /data/db
 says 'ignore\[image-major-jump: 8\]'
 
 for pair in 'mongo:9.0 mongo:9 /data/db' 'elasticsearch:8.18.2 elasticsearch:9.0.1 /usr/share/elasticsearch/data' \
