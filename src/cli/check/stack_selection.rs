@@ -407,7 +407,9 @@ impl StackSelection {
                 };
             }
             WordMeaning::Stacks(stacks) => {
-                stacks.into_iter().for_each(|it| self.push(it));
+                for stack in stacks {
+                    self.push(stack);
+                }
                 // `check shop` must not pass because it has left out another stack in `shop/`.
                 if is_folder {
                     self.add_directory(&deploy::full_path(word), name, projects)?;

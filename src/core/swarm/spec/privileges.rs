@@ -27,10 +27,10 @@ impl Privileges {
         let parts = option.split_once('=').or_else(|| option.split_once(':'));
         match parts.unwrap_or((option, "true")) {
             ("no-new-privileges", value) => {
-                self.no_new_privileges = value.starts_with(['t', 'T', '1'])
+                self.no_new_privileges = value.starts_with(['t', 'T', '1']);
             }
             ("apparmor", "unconfined") => {
-                self.app_armor = Some(AppArmor { mode: "disabled".to_owned() })
+                self.app_armor = Some(AppArmor { mode: "disabled".to_owned() });
             }
             ("seccomp", profile) => {
                 let mode = match profile {

@@ -202,7 +202,9 @@ impl ExtractedVariables {
             }
             Item::List(items) => items.iter_mut().for_each(|it| self.replace_ignored(key, it)),
             Item::Map(entries) => {
-                entries.iter_mut().for_each(|(_, it)| self.replace_ignored(key, it))
+                for (_, value) in entries {
+                    self.replace_ignored(key, value);
+                }
             }
             _ => {}
         }
