@@ -171,6 +171,7 @@ pub(super) enum WordMeaning {
 ///
 /// A stack often keeps its configs in a directory of the same name, so `proxy` means the stack `proxy` if there is one,
 /// and `proxy/` always means the directory. A mere word of a label, such as `prod`, yields to a directory with stacks.
+/// `check` then adds the stacks of that directory, so that a gate misses none.
 pub(super) fn meaning_of(word: &Path, projects: &mut OpenProjects) -> Result<WordMeaning, Error> {
     if !projects.texts.is_folder(word) {
         return named(word, projects).map(WordMeaning::Stacks);

@@ -13,7 +13,7 @@ END
 echo 'docker stack deploy -c site.prod.yml site' > deploy-prod.sh
 echo 'docker stack deploy -c site.staging.yml site' > deploy-staging.sh
 commit
-run check office; says 'office\.yml'; says 'office/stack'
+run check office --format json; says 'office\.yml'; says 'office/stack'
 run check office/; says 'office/stack'; lacks 'office\.yml'
 run config office; says board
 run config office/; says mail

@@ -76,6 +76,7 @@ pub use script::make::MakeRule;
 pub use script::{mentions_rollout, recipes};
 pub use shell::release_command::DIFF_OPTIONS_WITH_VALUE;
 
+use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -206,7 +207,7 @@ fn discover(
         gaps: &gaps,
     };
     stacks.extend(commands.deploys_of(entries, &stacks));
-    complete_stacks(&world, &facts, &tools, &context, &mut stacks);
+    complete_stacks(&world, &all_scripts, &facts, &tools, &context, &mut stacks);
 
     // The list of stacks is final. Record what is wrong with their deploy commands, and what remains unknown.
     merge_conflicts::record(tree, &all_scripts, &mut stacks);
@@ -603,6 +604,7 @@ fn with_comment(world: &DiscoveryFiles, stack: StackDefinition) -> DiscoveredSta
 /// the deploy tool, uses the one that `tools` has for one of the stack's files.
 fn complete_stacks(
     world: &DiscoveryFiles,
+    scripts: &[&ScriptFile],
     facts: &ScriptFacts,
     tools: &BTreeMap<String, Tool>,
     context: &RepositoryContext,
@@ -612,10 +614,16 @@ fn complete_stacks(
     let writes = written_files::by_file(world, facts.made.iter());
     let source_code = (!facts.builds.is_empty())
         .then(|| Arc::new(SourceCode::among(&world.tree.root, &world.tree.files)));
+    // Any script with this command may be how a local build is released, even one that is not followed.
+    let may_force_update =
+        LazyCell::new(|| scripts.iter().any(|it| it.text.contains("service update")));
 
     for DiscoveredStack { stack, facts: own, .. } in stacks {
         own.method.source_code.clone_from(&source_code);
         own.method.builds = facts.builds.of_stack(own);
+        if !own.method.builds.unpushed_elsewhere.is_empty() && *may_force_update {
+            own.method.builds.unpushed_elsewhere.clear();
+        }
         stack_inputs::complete(world, &writes, &own.method, &with_examples, stack);
         own.method.compose_use = heuristics::compose_use(stack, context);
 

@@ -262,8 +262,7 @@ impl BuildFacts {
             all: Arc::clone(&self.all),
             pushed: Arc::clone(&self.pushed),
             unpushed: self.unpushed(is_of_deploy),
-            // Any script with `docker service update` may be how a new build is released.
-            unpushed_elsewhere: self.unpushed(|run| !is_of_deploy(run) && self.updated.is_empty()),
+            unpushed_elsewhere: self.unpushed(|run| !is_of_deploy(run)),
             undistributed: self.undistributed.of(&stack.routes),
             updated_services: of_deploy(&self.updated),
             created: Arc::clone(&self.created),
