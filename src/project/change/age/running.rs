@@ -22,13 +22,14 @@ use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::age::{Age, WhyExisting, WhyNew};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::{Finding, FindingOrigin};
-use swarm_plan_lint::rules::framework::rule::{Check, FailureScope, Group, RuleImpact};
+use swarm_plan_lint::rules::framework::rule::{Check, FailureScope, Group, RuleImpact, RuleTag};
 
 use crate::change::age;
 use crate::change::age::exported_configs::ExportedConfigs;
 use crate::change::swarm_values::ConfigContents;
 use crate::deploy::DeployInputs;
 use crate::deploy::export::Exporter;
+use crate::repository::discovery::used_variables;
 
 /// The objects that a deploy creates in a running swarm, and the fields that it edits.
 pub(super) struct SwarmEdits<'a> {
@@ -99,6 +100,7 @@ impl<'a> SwarmEdits<'a> {
         if self.edits_location_of(finding)
             || self.moves_host_port_of(finding)
             || self.edits_health_check_of(finding)
+            || self.edits_use_of_lost_variable(finding)
         {
             Age::New(WhyNew::AtEditedSetting)
         } else {
@@ -144,6 +146,21 @@ impl<'a> SwarmEdits<'a> {
             && fields.any(|it| {
                 it.name.starts_with("healthcheck") && it.outcome != diff::Outcome::Unknown
             })
+    }
+
+    /// Whether a finding is about a variable that Docker doesn't get, and the deploy edits a setting that uses it. Such a
+    /// finding can point into an env file, which no export has.
+    fn edits_use_of_lost_variable(&self, finding: &Finding) -> bool {
+        if !rules::definition(finding.rule).has(RuleTag::LosesVariable) {
+            return false;
+        }
+        let lines = self.edited_fields.iter().filter_map(|field| field.span).map(|span| {
+            let file = self.sources.get(span.source);
+            &file.text[file.line_range(file.line_of(span.start()))]
+        });
+        lines
+            .flat_map(used_variables)
+            .any(|name| finding.subjects.contains(&FindingSubject::named(&name)))
     }
 
     fn edits_location_of(&self, finding: &Finding) -> bool {
