@@ -25,13 +25,11 @@ pub(super) fn of_deploy(
     let named = deploy.all_env_files().filter(|it| deploy.is_private_file(&full_path(it), files));
     let named: Vec<PathBuf> = named.cloned().collect();
 
-    // With `diff --script`, the shell has loaded these files, so their values need masks although we don't use them.
-    let loaded = local.unwrap_or(deploy).local_env_files(files);
-    let mut values = variables::in_files(&loaded, deploy, workspace);
-    let as_loaded: BTreeMap<_, _> = local.into_iter().flat_map(values_only_here).collect();
-    values.values().chain(as_loaded.values()).for_each(|value| stream::add_loaded_value(value));
-    values.extend(as_loaded);
-
+    let mut values = BTreeMap::new();
+    for (name, value) in in_local_files(deploy, local, workspace) {
+        stream::add_loaded_value(&value);
+        values.insert(name, value);
+    }
     for (name, value) in variables::in_files(&named, deploy, workspace) {
         // The words of a value that the stack doesn't use would only put masks into our own sentences.
         if sources.all().any(|(_, file)| file.text.contains(&name)) {
@@ -41,6 +39,18 @@ pub(super) fn of_deploy(
     }
     hide_keys_of_shown_files(deploy, workspace);
     values
+}
+
+/// Returns the variables of the ignored files that a `deploy` loads: first as they are written, then as the `local` deploy
+/// gets them. With `diff --script`, the shell has loaded these files, so there is no such deploy.
+fn in_local_files(
+    deploy: &StackDeploy,
+    local: Option<&StackDeploy>,
+    workspace: &Workspace,
+) -> Vec<(String, String)> {
+    let paths = local.unwrap_or(deploy).local_env_files(&*workspace.files);
+    let as_written = variables::in_files(&paths, deploy, workspace);
+    as_written.into_iter().chain(local.into_iter().flat_map(values_only_here)).collect()
 }
 
 /// Returns the values that a `local` deploy has from its ignored files. Reading those as lines of `NAME=value` misses some,
@@ -108,8 +118,10 @@ impl IgnoredText {
             // Strict mode takes this machine's copy of an ignored file for the real one.
             let strict = deploy.without_nodes().into_strict();
             let local = strict.with_local_env_files(&*workspace.files);
-            for (name, value) in of_deploy(&strict, local.as_ref(), workspace, &Sources::default())
-            {
+            // These are kept out of the streams, where a host that reads as words must stay readable.
+            let loaded = in_local_files(&strict, local.as_ref(), workspace);
+            let named = of_deploy(&deploy.without_nodes(), None, workspace, &Sources::default());
+            for (name, value) in loaded.into_iter().chain(named) {
                 text.add_variable(name, value);
             }
 
