@@ -26,8 +26,10 @@ exits 0; says 'MongoDB 8.0 might not start'; says setFeatureCompatibilityVersion
 change mongo:8.0 mongo:6.0 /data/db
 exits 1; says 'MongoDB 6 will not start'
 
-# A comment still names only the major version.
-change mongo:6.0 mongo:8.2 /data/db
+# A comment still names only the major version. After the commits above, this step would count as a revert.
+rm -rf .git
+git init -q -b main
+change mongo:6.0 mongo:8.0 /data/db
 says 'ignore\[image-major-jump: 8\]'
 
 for pair in 'mongo:9.0 mongo:9 /data/db' 'elasticsearch:8.18.2 elasticsearch:9.0.1 /usr/share/elasticsearch/data' \
