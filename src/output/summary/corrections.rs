@@ -43,12 +43,14 @@ impl Corrections {
         }
         let doubts = [(self.suggests_rendering, RENDERING), (self.suggests_ignoring, IGNORING)];
         let doubts = doubts.iter().filter(|(applies, _)| *applies).map(|(_, it)| (*it).to_owned());
-        doubts.reduce(|all, it| format!("{all} {it}"))
+        // The doubts need no command, and the owner must learn how to settle them either way.
+        doubts.chain(self.advice_to_raise()).reduce(|all, it| format!("{all} {it}"))
     }
 
     /// Says how to replace an assumption that has caused no false finding with a fact.
     pub(super) fn refinements(&self) -> impl Iterator<Item = String> {
-        self.advice_to_raise().into_iter().chain(self.inferred_names())
+        let raising = self.advice_to_raise().filter(|_| self.listing.is_some());
+        raising.into_iter().chain(self.inferred_names())
     }
 
     /// A placeholder or a missing file points to a step of the deploy, but any rejected file might lack another one.
