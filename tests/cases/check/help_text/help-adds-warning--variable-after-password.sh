@@ -7,6 +7,6 @@ services:
     environment:
       DB_URL: postgres://shop:Vq7mZ2xLp9Rt@db.example.org/${DB:-shop}
 END
-run check; says 'or write .\$\{[A-Z_]+\}.*x-required'
+run check -v; says 'or write .\$\{[A-Z_]+\}.*x-required'
 sed -i -e 's/Vq7mZ2xLp9Rt/${DB_PASSWORD}/' -e '1i x-required: ["${DB_PASSWORD:?}"]' stack.yml
 run check; verdict ✓

@@ -17,6 +17,6 @@ run check --gate="$HOME/reports" --gate-base=HEAD~; exits 0; says 'unless TAG ha
 
 sed -i s/2.0/2.1/ wiki.yml
 # The same script deploys both stacks, with a tag that is new in each commit.
-run diff HEAD; says 'wiki will restart'; says 'web will restart on every deploy, because TAG is the commit'
+run diff HEAD; says 'wiki will restart'; says 'In other stacks, 1 service will restart on every deploy, because TAG is the commit'
 sed -i 's/:${TAG}/-next&/' stack.yml
 run diff HEAD -v; says 'Not checked.*TAG'
