@@ -395,7 +395,7 @@ ROWS = [
     Row("`diff HEAD`", "diff HEAD", TWO_RESTARTS),
     Row("`diff --last 10`", "diff --last 10", r"Release 12\b.*2 services will restart.*Release 3\b"),
     Row("`diff --live`", LIVE, TWO_RESTARTS),
-    Row("`diff --live --script`, for one stack", f"{LIVE} --script release.sh app000", r"run `sh release\.sh`"),
+    Row("`diff --live --script`, for one stack", f"{LIVE} --script release.sh --env-file production.env app000", r"run `sh release\.sh`"),
     Row("`diff HEAD --was`, all stacks use the variable", "diff HEAD --was CACHE_VERSION=7.2", ALL_RESTART, tag_from_shell),
     Row("`check`, three environments", "check", "in <deploys> stacks", environments),
     Row("The Git hook, three environments", HOOK, NOTHING_NEW, environments),
