@@ -3,6 +3,7 @@
 use swarm_plan_core::plural::format_count;
 
 use crate::review::order::CaptionedLines;
+use crate::review::release::obstacle::POINTER_TO_SCRIPT;
 use crate::review::release::{Release, ReleaseStep, StepAction, StepCommand};
 
 impl Release {
@@ -25,10 +26,15 @@ impl Release {
     fn in_words(&self, reason: &str) -> CaptionedLines {
         let lines =
             self.steps.iter().zip(1..).map(|(step, number)| format!("{number}. {}", step.text));
+        // One way is enough, and only the script is sure to have the variables of the deploy.
+        let printing = if reason.ends_with(POINTER_TO_SCRIPT) {
+            ""
+        } else {
+            "`swarm-plan config --only SERVICES` prints the stack file for one step. "
+        };
         CaptionedLines {
             text: format!(
-                "There are no commands for {}, because {reason}. `swarm-plan config --only SERVICES` prints the \
-                 stack file for one step. Make its changes in this order, and wait for each step:",
+                "There are no commands for {}, because {reason}. {printing}Make its changes in this order, and wait for each step:",
                 self.label
             ),
             lines: lines.collect(),

@@ -13,6 +13,10 @@ use crate::review::release::ReleaseFacts;
 use crate::review::release::variables::{HOST_VARIABLE, is_secret};
 use crate::review::text::join_abbreviated;
 
+/// The end of the reason for a deploy that sets variables.
+pub(super) const POINTER_TO_SCRIPT: &str =
+    "to deploy in steps, put `diff --live --script` in place of its deploy line";
+
 /// Returns the first reason, as a clause that follows "because".
 ///
 /// For example, if `deploy.sh` renders the stack file first, a command that reads the file directly would deploy
@@ -32,10 +36,7 @@ pub(super) fn find(variables: &StepVariables, facts: ReleaseFacts) -> Option<Str
     let Some(swarm) = facts.script_swarm else {
         let names = Vec::from_iter(&variables.set_by_deploy);
         return (!names.is_empty()).then(|| {
-            format!(
-                "{script} can set {}; to deploy in steps, put `diff --live --script` in place of its deploy line",
-                join_abbreviated(&names)
-            )
+            format!("{script} can set {}; {POINTER_TO_SCRIPT}", join_abbreviated(&names))
         });
     };
     let elsewhere = if is_the_deploy { None } else { other_place(script, variables, swarm, facts) };
