@@ -159,7 +159,7 @@ pub(super) fn is_file(word: &Path) -> bool {
     deploy::is_stdin(word) || (!word.is_dir() && (disk::is_yaml(word) || word.exists()))
 }
 
-/// What an argument that is no stack file stands for.
+/// The meaning of an argument that is not a stack file.
 pub(super) enum WordMeaning {
     /// The stacks with this name or label. It is empty if the argument names nothing.
     Stacks(Vec<StackDeploy>),

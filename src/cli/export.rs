@@ -98,8 +98,8 @@ pub(super) fn run(
     Ok(Outcome::Clean)
 }
 
-/// Reads the ignored env files of the repository in the current directory. An export needs no repository, so it goes on
-/// if that cannot be read.
+/// Reads the ignored env files of the repository in the current directory. An export also works without a
+/// repository, so a failure to read them is not an error.
 fn ignored_text(global: &GlobalArgs) -> IgnoredText {
     let deploys = match OpenProjects::new(global) {
         Ok(projects) => projects.muted().all_in_repository(),

@@ -364,7 +364,7 @@ impl<'a> OpenProjects<'a> {
         others
     }
 
-    /// Returns all stacks of the repository that contains the current directory. Outside a repository, there are none.
+    /// Returns all stacks of the repository that contains the current directory. The list is empty outside a repository.
     /// A mistake in the settings gives an error in the place of each stack that it affects.
     pub(super) fn all_in_repository(&mut self) -> Vec<Result<StackDeploy, Error>> {
         let root = discovery::root_of(&self.current_dir, &self.disk);

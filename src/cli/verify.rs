@@ -52,14 +52,14 @@ pub(super) struct SwarmArguments {
     hash: String,
 }
 
-/// What a review has seen, with the real values.
+/// The stack and the swarm at the time of the review, without masks.
 pub(super) struct ReviewedState {
     salt: String,
     sent: Value,
     running: RunningSpecs,
 }
 
-/// The specs of the services of a swarm by their names, without what changes while nobody deploys.
+/// The specs of the running services by name, without the fields that an autoscaler or a forced restart changes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RunningSpecs(BTreeMap<String, Value>);
 

@@ -51,8 +51,8 @@ impl Silence {
     }
 }
 
-/// Repeats a `request` until it succeeds, the silence is too long, or the user's `timeout` has passed. It ends at once at
-/// an error that is not `worth_retry`.
+/// Repeats a `request` until it succeeds, the silence is too long, or the user's `timeout` has passed. An error for which
+/// `worth_retry` is false is returned at once.
 pub(super) fn patiently<T>(
     timeout: Option<Duration>,
     worth_retry: fn(&Error) -> bool,

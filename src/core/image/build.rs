@@ -36,7 +36,7 @@ pub struct Builds {
     pub pushed: Arc<Vec<String>>,
     /// The images that the deploy itself builds under a fixed tag, and that nothing pushes.
     pub unpushed: Vec<String>,
-    /// The same for the scripts that are no part of the deploy, and that update no service themselves.
+    /// Like `unpushed`, for the scripts outside the deploy. Empty if any script runs `docker service update`.
     pub unpushed_elsewhere: Vec<String>,
     /// The images that the deploy builds, and that nothing brings to another node, with `*` for each unknown part.
     pub undistributed: Vec<String>,

@@ -151,7 +151,7 @@ impl ConfigLine<'_> {
         following.starts_with(['=', ':']) || lasting_words.contains(name)
     }
 
-    /// Whether a `word` is a quantity or a switch, in a place where it is no PIN or weak password.
+    /// Whether a `word` is a quantity or a switch, and does not follow a name that sounds secret.
     fn is_plain_value(&self, word: Range<usize>) -> bool {
         let value = &self.text[word.clone()];
         let is_plain =
@@ -177,7 +177,7 @@ impl KeysAbove {
     fn sound_secret_at(&mut self, line: &str) -> bool {
         let content = line.trim_start();
         let indentation = line.len() - content.len();
-        // A comment or an empty line is no key, and ends none.
+        // Comments and empty lines neither start nor end the block below a key.
         if !content.is_empty() && !is_comment(content) {
             // YAML's lists need no indentation.
             let depth = indentation + usize::from(content.starts_with('-'));

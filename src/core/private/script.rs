@@ -51,7 +51,7 @@ pub(super) struct LineSecrets {
     pub is_continuation: bool,
     /// Where the text after a secret word or the name of an account starts.
     pub value_start: Option<usize>,
-    /// What looks generated, or is a password to the detectors.
+    /// The parts that look generated, or that the detectors report as passwords.
     pub detected: Vec<Range<usize>>,
 }
 
