@@ -33,6 +33,8 @@ jobs:
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
       - name: Run the tests
         run: cargo test --locked --workspace --no-fail-fast
+        # The gate runs every case only on Linux.
+        env: {SWARM_PLAN_SWEEP: cases}
       - name: Resolve paths on the real file system
         run: |
           mkdir -p "$RUNNER_TEMP/shop/stacks" "$RUNNER_TEMP/shop/secrets"

@@ -12,6 +12,9 @@ use libtest_mimic::{Arguments, Completion, Failed, Trial};
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_swarm-plan");
 
+/// A plain `cargo test` runs one of this many cases.
+const SAMPLE_STEP: usize = 16;
+
 /// The interpreter behind `python3`. The wrapper of a version manager takes longer than most cases.
 static PYTHON: LazyLock<String> = LazyLock::new(|| {
     let ask = ["-c", "import sys; print(sys.executable, end='')"];
@@ -142,34 +145,13 @@ fn unmet_needs() -> Vec<(&'static str, &'static [&'static str])> {
     needs.into_iter().filter(|it| !it.2).map(|it| (it.0, it.1)).collect()
 }
 
-/// Returns the kind and the variant of a case named `KIND--variant`.
-fn kind_and_variant(case: &Path) -> (&str, &str) {
-    let name = case.file_stem().unwrap().to_str().unwrap();
-    name.split_once("--").unwrap_or((name, ""))
-}
-
-/// Returns the names of the cases in `slow.txt`, each of which must exist.
-fn slow_cases(cases: &[PathBuf]) -> BTreeSet<String> {
-    let text = fs::read_to_string(root().join("slow.txt")).unwrap();
-    let listed: BTreeSet<_> =
-        text.lines().filter(|it| !it.starts_with('#')).map(str::to_owned).collect();
-    let existing: BTreeSet<_> = cases.iter().map(|it| test_name(it)).collect();
-    let unknown: Vec<_> = listed.difference(&existing).collect();
-    assert!(unknown.is_empty(), "remove these from tests/cases/slow.txt: {unknown:?}");
-    listed
-}
-
-/// Returns one quick case of each kind: the first that shows the problem, rather than a `right` variant.
+/// Returns the first case of each folder, and every [`SAMPLE_STEP`]th after it.
 fn sample(cases: &[PathBuf]) -> BTreeSet<&PathBuf> {
-    let slow = slow_cases(cases);
-    let quick = cases.iter().filter(|it| !slow.contains(&test_name(it)));
-    let (guards, others): (Vec<_>, Vec<_>) =
-        quick.partition(|it| kind_and_variant(it).1.starts_with("right"));
-    let mut by_kind = BTreeMap::new();
-    for case in others.into_iter().chain(guards) {
-        by_kind.entry(kind_and_variant(case).0).or_insert(case);
+    let mut by_folder = BTreeMap::<_, Vec<_>>::new();
+    for case in cases {
+        by_folder.entry(case.parent()).or_default().push(case);
     }
-    by_kind.into_values().collect()
+    by_folder.into_values().flat_map(|it| it.into_iter().step_by(SAMPLE_STEP)).collect()
 }
 
 /// Whether to run every case instead of the sample.
@@ -197,7 +179,7 @@ fn main() -> ExitCode {
     let sample = (!runs_all(&arguments)).then(|| sample(&cases));
     if sample.is_some() {
         eprintln!(
-            "note: running one quick case of each kind; set SWARM_PLAN_SWEEP=all to run every case"
+            "note: running one in {SAMPLE_STEP} cases; set SWARM_PLAN_SWEEP=cases to run every case"
         );
     }
 

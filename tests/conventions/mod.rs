@@ -484,8 +484,7 @@ fn every_folder_of_cases_is_described() {
         let folder = case.parent().unwrap().strip_prefix(&cases).unwrap();
         let folder = folder.to_string_lossy().replace('\\', "/");
         if folder.is_empty() {
-            let is_harness =
-                ["main.rs", "slow.txt", "README.md"].iter().any(|it| case.ends_with(it));
+            let is_harness = ["main.rs", "README.md"].iter().any(|it| case.ends_with(it));
             assert!(is_harness, "{}: move it to the folder of its feature", case.display());
         } else {
             let is_described = readme.contains(&format!("`{folder}/`"));
