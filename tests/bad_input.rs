@@ -123,7 +123,8 @@ fn is_harmless(c: char) -> bool {
 }
 
 #[test]
-fn encoding_and_line_endings_do_not_affect_findings() {
+#[ignore = "slow; the gate runs it"]
+fn slow_encoding_and_line_endings_do_not_affect_findings() {
     let plain = folder(&[("stack.yml", BAD)]);
     let expected = check(plain.path(), &["stack.yml"]);
     assert_eq!(expected.code, 1);
@@ -191,7 +192,8 @@ fn special_files() -> (TempDir, std::path::PathBuf) {
 }
 
 #[test]
-fn special_files_referenced_by_a_stack_are_reported_without_blocking() {
+#[ignore = "slow; the gate runs it"]
+fn slow_special_files_referenced_by_a_stack_are_reported_without_blocking() {
     let (_outer, folder) = special_files();
     let env_file = "services:\n  web:\n    image: nginx:1.27\n    env_file: \"FILE\"\n";
     let object = "OBJECTs:\n  a:\n    file: \"FILE\"\nservices:\n  web:\n    image: example/web:1.4\n    \
@@ -453,7 +455,8 @@ fn truncates_long_lines_in_the_output() {
 }
 
 #[test]
-fn escapes_control_characters_from_file_contents() {
+#[ignore = "slow; the gate runs it"]
+fn slow_escapes_control_characters_from_file_contents() {
     let bad = r"\e[31m\u202e\u009b2J\x07\r\n\u2066";
     let escaped = format!(
         "services:\n  \"w{bad}\":\n    image: \"x{bad}\"\n    \"k{bad}\": 1\n    command: \"'{bad}\"\n    \
@@ -534,7 +537,8 @@ fn large_files_use_bounded_memory_and_output() {
 }
 
 #[test]
-fn long_lists_of_names_finish_with_bounded_memory() {
+#[ignore = "slow; the gate runs it"]
+fn slow_long_lists_of_names_finish_with_bounded_memory() {
     let names = |pattern: &str| -> String {
         (0..2_000).map(|at| pattern.replace('#', &at.to_string())).collect()
     };
@@ -650,7 +654,8 @@ fn handles_closed_standard_streams() {
 }
 
 #[test]
-fn broken_pipe_during_output_is_not_an_error() {
+#[ignore = "slow; the gate runs it"]
+fn slow_broken_pipe_during_output_is_not_an_error() {
     let long = "x".repeat(300);
     let keys: String = (0..300).map(|at| format!("    {long}{at}: 1\n")).collect();
     let dir = folder(&[("stack.yml", &format!("{GOOD}{keys}"))]);

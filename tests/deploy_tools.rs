@@ -295,7 +295,8 @@ fn pipeline(filter: &str, line: &str, top: &str) -> Repository {
 }
 
 #[test]
-fn a_compose_pipeline_is_checked_on_its_filtered_output() {
+#[ignore = "slow; the gate runs it"]
+fn slow_a_compose_pipeline_is_checked_on_its_filtered_output() {
     for (filter, line, top, is_accepted) in PIPELINE_ROWS {
         let errors = findings(&pipeline(filter, line, top), "error");
         assert_eq!(errors.is_empty(), is_accepted, "{line} {top}: {errors:?}");

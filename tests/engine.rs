@@ -436,7 +436,8 @@ fn a_connection_that_the_server_closes_between_requests_is_opened_again() {
 }
 
 #[test]
-fn a_stalled_server_causes_a_timeout() {
+#[ignore = "slow; the gate runs it"]
+fn slow_a_stalled_server_causes_a_timeout() {
     assert_fails(
         "/nodes",
         b"STALL".to_vec(),
@@ -506,7 +507,8 @@ fn client(folder: &Path, script: &str) -> String {
 }
 
 #[test]
-fn ssh_connections_use_the_docker_cli() {
+#[ignore = "slow; the gate runs it"]
+fn slow_ssh_connections_use_the_docker_cli() {
     let server = Server::start(engine(swarm()));
     let folder = tempfile::tempdir().unwrap();
     let run_at = |host: &str, script: &str, path: Option<&str>| {
@@ -639,7 +641,8 @@ fn marked_swarm() -> (Server, tempfile::TempDir, String) {
 }
 
 #[test]
-fn no_command_shows_a_secret_of_a_running_swarm() {
+#[ignore = "slow; the gate runs it"]
+fn slow_no_command_shows_a_secret_of_a_running_swarm() {
     let (server, folder, stack) = marked_swarm();
     let at = |name: &str| folder.path().join(name).display().to_string();
     let (host, hashed, shown, nodes) = (server.socket(), at("a.json"), at("b.json"), at("c.yml"));
@@ -677,7 +680,8 @@ fn no_command_shows_a_secret_of_a_running_swarm() {
 }
 
 #[test]
-fn a_snapshot_gives_the_same_diff_as_the_running_swarm() {
+#[ignore = "slow; the gate runs it"]
+fn slow_a_snapshot_gives_the_same_diff_as_the_running_swarm() {
     let (server, folder, stack) = marked_swarm();
     let host = server.socket();
     // The path gets the length of the address, so that lines wrap identically.

@@ -396,7 +396,8 @@ fn a_change_that_docker_refuses_fails_the_job_and_opens_the_comment() {
 }
 
 #[test]
-fn each_job_and_set_of_arguments_has_its_own_comment() {
+#[ignore = "slow; the gate runs it"]
+fn slow_each_job_and_set_of_arguments_has_its_own_comment() {
     let job = Job::new();
     fs::write(job.path("stack.yml"), STACK.replace("1.26", "1.27")).unwrap();
     let steps = [
@@ -728,7 +729,8 @@ fn the_comment_has_each_finding_once_at_the_level_of_its_annotation() {
 }
 
 #[test]
-fn the_heading_has_a_cross_if_and_only_if_the_job_fails() {
+#[ignore = "slow; the gate runs it"]
+fn slow_the_heading_has_a_cross_if_and_only_if_the_job_fails() {
     let job = with_database();
     let run = |only_new| {
         let (code, _) = job.run_with(&[("SWARM_PLAN_ONLY_NEW", only_new)]);

@@ -94,7 +94,8 @@ fn fixtures_report_exactly_what_they_mark() {
 }
 
 #[test]
-fn batch_analysis_matches_separate_analysis() {
+#[ignore = "slow; the gate runs it"]
+fn slow_batch_analysis_matches_separate_analysis() {
     let texts: Vec<_> =
         rule_fixtures().iter().filter(|it| it.is_file()).map(|it| read(it)).collect();
     let (levels, existing, environment) = Default::default();

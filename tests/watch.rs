@@ -145,7 +145,8 @@ fn a_log_that_cannot_be_read_does_not_change_the_result() {
 }
 
 #[test]
-fn the_next_command_names_the_files() {
+#[ignore = "slow; the gate runs it"]
+fn slow_the_next_command_names_the_files() {
     let (server, folder) = (Server::start(engine(swarm())), tempfile::tempdir().unwrap());
     std::fs::write(folder.path().join("my app.yml"), "services: {api: {image: a:1}}\n").unwrap();
     let message = text(&run(folder.path(), &server.socket(), &["shop", "-c", "my app.yml"]).stdout);
@@ -155,7 +156,8 @@ fn the_next_command_names_the_files() {
 }
 
 #[test]
-fn running_services_are_compared_with_the_files() {
+#[ignore = "slow; the gate runs it"]
+fn slow_running_services_are_compared_with_the_files() {
     let (server, folder) = (Server::start(engine(swarm())), tempfile::tempdir().unwrap());
     let output = run(folder.path(), &server.socket(), &["shop"]);
     let message = text(&output.stdout);
@@ -176,7 +178,8 @@ fn running_services_are_compared_with_the_files() {
 
 /// Tools such as doco-cd put a hash of the content in the name of a config.
 #[test]
-fn hashed_names_do_not_count_as_differences() {
+#[ignore = "slow; the gate runs it"]
+fn slow_hashed_names_do_not_count_as_differences() {
     let case = "name-with-content-hash";
     let server = Server::start(engine(crate::diff::live::swarm(case)));
     let folder = root().join("fixtures/live").join(case);

@@ -32,7 +32,9 @@ jobs:
           key: test-${{ runner.os }}-${{ env.RUSTUP_TOOLCHAIN }}-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
       - name: Run the tests
-        run: cargo test --locked --workspace --no-fail-fast
+        run: |
+          cargo test --locked --workspace --no-fail-fast
+          cargo test --locked --workspace --test tests -- --ignored ::slow_
         # The gate runs every case only on Linux.
         env: {SWARM_PLAN_SWEEP: cases}
       - name: Resolve paths on the real file system

@@ -406,7 +406,8 @@ fn reports_a_blank_stack_name() {
 }
 
 #[test]
-fn pathological_yaml_gives_findings_and_bounded_output() {
+#[ignore = "slow; the gate runs it"]
+fn slow_pathological_yaml_gives_findings_and_bounded_output() {
     let dir = folder(&[]);
     let texts = [
         "[".repeat(100_000),

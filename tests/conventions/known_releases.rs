@@ -61,7 +61,8 @@ fn without_tests(file: &Path) -> String {
 }
 
 #[test]
-fn no_help_recommends_a_release_beyond_its_table() {
+#[ignore = "slow; the gate runs it"]
+fn slow_no_help_recommends_a_release_beyond_its_table() {
     let tables = tables();
     let example = "update Docker on the node to 98.1, or run Traefik 2.11 or `redis:97`";
     assert_eq!(later_releases(example, &tables), ["redis:97", "Docker on the node to 98.1"]);

@@ -13,7 +13,8 @@ const UNBRACKETED: &str = "put brackets around the `&&` in this `||`";
 const NESTED: &str = "name the parameters of this closure and of the one around it";
 
 #[test]
-fn conditions_have_brackets_and_nested_closures_have_names() {
+#[ignore = "slow; the gate runs it"]
+fn slow_conditions_have_brackets_and_nested_closures_have_names() {
     let all = files("src").into_iter().chain(files("tests"));
     let mut found = Vec::new();
     for file in all.filter(|file| file.extension().is_some_and(|extension| extension == "rs")) {

@@ -129,7 +129,8 @@ fn at_terminal(fixture: &str, columns: usize) -> String {
 
 #[cfg(target_os = "linux")]
 #[test]
-fn wrapping_keeps_all_words_within_the_width() {
+#[ignore = "slow; the gate runs it"]
+fn slow_wrapping_keeps_all_words_within_the_width() {
     for fixture in fixtures() {
         let output = run(&fixture, &[]);
         // A long word is broken where the line ends.
@@ -221,7 +222,8 @@ fn names_cannot_inject_markdown() {
 }
 
 #[test]
-fn a_comment_is_never_too_long() {
+#[ignore = "slow; the gate runs it"]
+fn slow_a_comment_is_never_too_long() {
     let folder = tempfile::tempdir().unwrap();
     for version in ["old", "new"] {
         let service = |it: usize| {

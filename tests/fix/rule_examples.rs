@@ -15,7 +15,8 @@ fn promised_fix(rule: &str) -> String {
 }
 
 #[test]
-fn safe_fixes_keep_the_specs_and_pages_name_their_fixes() {
+#[ignore = "slow; the gate runs it"]
+fn slow_safe_fixes_keep_the_specs_and_pages_name_their_fixes() {
     let mut compared = 0;
     for entry in testing::BUILT_IN {
         for (example, checked) in &CHECKED_EXAMPLES[entry.id] {

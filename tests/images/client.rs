@@ -222,7 +222,8 @@ fn a_failing_registry_leaves_the_image_unchecked() {
 }
 
 #[test]
-fn a_registry_that_never_answers_leaves_the_image_unchecked() {
+#[ignore = "slow; the gate runs it"]
+fn slow_a_registry_that_never_answers_leaves_the_image_unchecked() {
     let never = |_: &Request| loop {
         std::thread::park();
     };

@@ -281,7 +281,8 @@ impl Typist {
 }
 
 #[test]
-fn typing_a_service_keeps_other_findings_and_lenses() {
+#[ignore = "slow; the gate runs it"]
+fn slow_typing_a_service_keeps_other_findings_and_lenses() {
     for (closes, pauses) in [(false, false), (false, true), (true, true)] {
         let folder = lens::repository(&[("stack.yml", &SEVEN.replace("nginx", "httpd"))]);
         let mut client = if pauses {
@@ -361,7 +362,8 @@ const BROKEN: [&str; 12] = [
 ];
 
 #[test]
-fn a_broken_line_hides_nothing_elsewhere() {
+#[ignore = "slow; the gate runs it"]
+fn slow_a_broken_line_hides_nothing_elsewhere() {
     let folder = lens::repository(&[("stack.yml", &SEVEN.replace("nginx", "httpd"))]);
     let (mut client, _) = Client::with(&folder, pulling());
     let uri = folder.uri("stack.yml");

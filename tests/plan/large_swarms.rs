@@ -7,7 +7,8 @@ use crate::support::Repository;
 const STACK: &str = "services:\n  web:\n    image: nginx:1.27\n";
 
 #[test]
-fn a_large_swarm_simulates_required_failures_and_counts_skipped_ones() {
+#[ignore = "slow; the gate runs it"]
+fn slow_a_large_swarm_simulates_required_failures_and_counts_skipped_ones() {
     let workers: String = (0..7_200).map(|it| format!("  w{it}: {{role: worker}}\n")).collect();
     let managers = "  a: {role: manager}\n  b: {role: manager}\n  c: {role: manager}\n";
     let nodes = format!("nodes:\n{managers}{workers}");

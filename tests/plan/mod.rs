@@ -155,7 +155,8 @@ fn names_cannot_close_the_script_element() {
 }
 
 #[test]
-fn exit_code_reflects_whether_the_plan_succeeds() {
+#[ignore = "slow; the gate runs it"]
+fn slow_exit_code_reflects_whether_the_plan_succeeds() {
     let mut codes = BTreeSet::new();
     for fixture in fixtures() {
         let output = run(&fixture, &["--format", "json"]);

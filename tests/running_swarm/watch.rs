@@ -154,7 +154,8 @@ fn reports_that_the_old_version_still_runs() {
 }
 
 #[test]
-fn reports_a_removed_service() {
+#[ignore = "slow; the gate runs it"]
+fn slow_reports_a_removed_service() {
     let manager = Manager::with("services:\n  db: {image: \"db:1\"}\n  web: {image: \"web:1\"}\n");
     manager.state().task("shop_web.1 n1 running running");
     manager.then(|state| state.services.retain(|it| it["ID"] != "shop_db"));
@@ -164,7 +165,8 @@ fn reports_a_removed_service() {
 }
 
 #[test]
-fn keeps_the_timeout_when_the_connection_is_lost() {
+#[ignore = "slow; the gate runs it"]
+fn slow_keeps_the_timeout_when_the_connection_is_lost() {
     for response in ["CLOSE", "STALL"] {
         let manager = with_tasks("", &["1 n1 starting running"]);
         manager.then(move |state| state.broken = Some(response));

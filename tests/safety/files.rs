@@ -128,7 +128,8 @@ fn a_preview_shows_only_the_lines_that_a_fix_changes() {
 }
 
 #[test]
-fn millions_of_replicas_are_refused_by_name() {
+#[ignore = "slow; the gate runs it"]
+fn slow_millions_of_replicas_are_refused_by_name() {
     let repository = committed();
     repository.write("nodes.yml", NODES);
     for replicas in ["4000000", "9223372036854775807"] {

@@ -13,7 +13,8 @@ fn check(repository: &Repository) -> String {
 }
 
 #[test]
-fn a_huge_file_gets_one_error() {
+#[ignore = "slow; the gate runs it"]
+fn slow_a_huge_file_gets_one_error() {
     let repository = committed();
     // Only the last limit is Docker's. Beyond ours, the file is an unreadable input.
     for (rest, message, is_rejected) in [

@@ -110,7 +110,8 @@ fn run_with_token(repository: &Repository, arguments: &str, token: &str) -> Comm
 /// The requests to a registry and a manager must not contain the secret either.
 /// `ALL_FORMATS=1` tries every position with every format, and `SEED` picks other secrets.
 #[test]
-fn a_secret_in_any_position_appears_in_no_format() {
+#[ignore = "slow; the gate runs it"]
+fn slow_a_secret_in_any_position_appears_in_no_format() {
     let (repository, servers) = (committed(), Servers::start());
     let registry = &servers.registry.address;
     let full = &FULL.replace("image: \"", &format!("image: \"{registry}/"));

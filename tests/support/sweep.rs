@@ -11,10 +11,11 @@ pub struct Sweep {
 }
 
 impl Sweep {
-    /// Creates a sweep whose sample has one of every `step` inputs.
+    /// Creates a sweep whose sample in the gate has one of every `step` inputs. A plain `cargo test` tries half of those.
     pub fn one_in(step: usize) -> Self {
         match env::var("SWARM_PLAN_SWEEP").unwrap_or_default().as_str() {
-            "" | "cases" => Self { step },
+            "" => Self { step: 2 * step },
+            "cases" => Self { step },
             "all" => Self { step: 1 },
             other => panic!("SWARM_PLAN_SWEEP is `{other}`; use `all` or `cases`, or unset it"),
         }
