@@ -93,13 +93,16 @@ impl<'a> ObjectUsers<'a> {
         self.failing.iter().filter(|it| it.may_need(object)).map(|it| it.name.as_str()).collect()
     }
 
-    /// Whether a spec, a task, a stack file or a cluster volume names the object, or might.
+    /// Whether a service spec, a task, a stack file or a cluster volume refers to a config, secret or network, or
+    /// might.
     fn refer_to(&self, object: &Unused) -> bool {
         let has_secret = |volume: &Value| {
             let mut secrets =
                 volume["ClusterVolume"]["Spec"]["Secrets"].as_array().into_iter().flatten();
             secrets.any(|it| it["Secret"] == object.id || it["Secret"] == object.name)
         };
+        // Swarm doesn't protect the secrets of cluster volumes from removal. If the volumes couldn't be read, they may
+        // need any secret.
         let volume_may_need_it = || {
             object.object == Object::Secret
                 && self.volumes.as_ref().is_none_or(|it| it.iter().any(has_secret))
@@ -125,15 +128,17 @@ pub fn removable(swarm: &Swarm) -> Vec<Unused> {
         .collect()
 }
 
-/// Returns the removable objects of one list, sorted by name. Those that share a name are ambiguous.
+/// Returns those of the configs, secrets or networks in `list` that a command can remove, sorted by name. Objects that
+/// share a name are marked as ambiguous, so that the command uses their ID.
 fn removable_of_kind(object: Object, list: &[Value]) -> Vec<Unused> {
-    let objects: Vec<Unused> = list.iter().map(|value| described(object, value)).collect();
+    let objects: Vec<Unused> = list.iter().map(|value| read_object(object, value)).collect();
     let mut seen = BTreeSet::new();
     let repeated: BTreeSet<_> =
         objects.iter().map(|it| &it.name).filter(|name| !seen.insert(*name)).collect();
 
     let mut removable = Vec::new();
     for (value, unused) in list.iter().zip(&objects) {
+        // The ingress network and the local networks of a node are never offered for removal.
         if object != Object::Network || is_removable_network(value) {
             let is_ambiguous = repeated.contains(&unused.name);
             removable.push(Unused { is_ambiguous, ..unused.clone() });
@@ -176,10 +181,13 @@ fn is_removable_network(network: &Value) -> bool {
         && network.get("Ingress").is_none_or(|it| it != true)
 }
 
-fn described(object: Object, it: &Value) -> Unused {
-    let text = |path: &str| it.pointer(path).and_then(Value::as_str).map(str::to_owned);
+/// Reads a config, secret or network from the Engine API as a candidate for removal.
+///
+/// Each field has two paths: the first is that of configs and secrets, and the second that of networks.
+fn read_object(object: Object, item: &Value) -> Unused {
+    let text = |path: &str| item.pointer(path).and_then(Value::as_str).map(str::to_owned);
     let label =
-        |labels: &str| it.pointer(labels)?.get(NAMESPACE_LABEL)?.as_str().map(str::to_owned);
+        |labels: &str| item.pointer(labels)?.get(NAMESPACE_LABEL)?.as_str().map(str::to_owned);
     let created = text("/CreatedAt").or_else(|| text("/Created"));
     Unused {
         object,

@@ -97,15 +97,20 @@ impl Unused {
 }
 
 impl Additions {
+    /// Whether a branch adds this config, secret or network to a stack file, so that a coming deploy may need it.
     fn include(&self, object: &Unused) -> bool {
         match self {
             Self::Declared(all) => {
                 let mut of_kind = all.iter().filter(|(kind, _)| *kind == object.object.word());
                 of_kind.any(|(_, name)| match name {
+                    // `parts` are the literal pieces around unknown variables, as in `site_${VERSION}`.
                     DeclaredName::Full(parts) => fits(parts, &object.name),
+                    // Docker deploys the key `site` of the stack `shop` as `shop_site`.
                     DeclaredName::Key(key) => object.key() == Some(key),
                 })
             }
+            // One version of the file isn't valid YAML, as with a template, so search its text for the name, with and
+            // without the stack's prefix.
             Self::Text { old, new } => {
                 let mut names = [object.name.as_str()].into_iter().chain(object.key());
                 names.any(|name| has_name(new, name) && !has_name(old, name))

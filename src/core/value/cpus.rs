@@ -50,9 +50,11 @@ impl Amount {
         Some(Self::Quotient { dividend: integer(dividend)?, divisor })
     }
 
-    /// Reads a number that can have a point and an exponent, such as `1.5e3` or `0x.8p1`.
+    /// Parses a CPU amount that can have a point and an exponent, such as `1.5e3` or `0x.8p1`, into the exact value
+    /// `digits × 2^twos × 5^fives`. Returns `None` if Docker rejects it.
     fn scaled(text: &str) -> Option<Self> {
         let (radix, text) = split_prefix(text).unwrap_or((10, text));
+        // In a hexadecimal number, `e` is a digit.
         let is_marker = |it: char| matches!(it, 'e' | 'p') && !it.is_digit(radix);
         let (mantissa, suffix) = text.split_at(text.find(is_marker).unwrap_or(text.len()));
         let power = if suffix.is_empty() { 0 } else { i128::from(exponent(&suffix[1..])?) };
@@ -61,11 +63,13 @@ impl Amount {
         let whole = plain_digits(whole, radix)?;
         let fraction = plain_digits(fraction, radix)?;
         let digits = BigUint::parse_bytes((whole + &fraction).as_bytes(), radix)?;
+        // Docker accepts zero even with an exponent beyond the limits, as in `0e99999999999`.
         if digits == BigUint::ZERO {
             return Some(Self::Scaled { digits, twos: 0, fives: 0 });
         }
 
-        // Each digit after the point divides by the radix, which is 2 × 5 or a power of 2.
+        // The exponent is a power of 2 after `p`, and of 2 × 5 after `e`. Each digit after the point divides by the
+        // radix, which is 2 × 5 or a power of 2.
         let places = fraction.len() as i128;
         let twos = power - places * i128::from(radix.trailing_zeros());
         let fives = power * i128::from(suffix.starts_with('e')) - places * i128::from(radix == 10);
@@ -73,7 +77,8 @@ impl Amount {
         is_in_range.then_some(Self::Scaled { digits, twos: twos as i32, fives: fives as i32 })
     }
 
-    /// Returns the value times 10^9, modulo 2^64, or `None` if that is not a whole number.
+    /// Converts a CPU amount to billionths of a CPU, or returns `None` if that is not a whole number. As in Docker, the
+    /// result wraps at 64 bits.
     fn billionths(self) -> Option<u64> {
         let mut factor = 1_u64;
         let whole = match self {
@@ -90,7 +95,8 @@ impl Amount {
                     } else if u64::from(count * prime.ilog2()) < digits.bits() {
                         digits = divide_exactly(&digits, &BigUint::from(prime).pow(count))?;
                     } else {
-                        // The divisor would be larger than the digits.
+                        // The divisor has more bits than the digits, so it can't divide them. Computing it would be
+                        // slow for `1e-1000000`.
                         return None;
                     }
                 }

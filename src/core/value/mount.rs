@@ -119,6 +119,8 @@ fn sections(text: &str) -> Vec<Range<usize>> {
 }
 
 impl Mount {
+    /// Applies the options of a volume in the short syntax, such as the `ro,nocopy` of `data:/data:ro,nocopy`. They are
+    /// the bytes `range` of `text`. Docker silently ignores those that it doesn't know.
     fn add_options(&mut self, text: &str, range: Range<usize>) {
         let mut start = range.start;
         for option in text.get(range).unwrap_or_default().split(',') {

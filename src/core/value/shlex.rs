@@ -45,6 +45,8 @@ fn word(text: &str, rest: &mut Text) -> Result<String, ValueParseError<Reason>> 
     Ok(word)
 }
 
+/// Appends a quoted part of a command to `word`, and consumes `rest` up to and including the closing quote. `mark` is
+/// the opening quote, at the offset `start` of `text`. A backslash escapes only in double quotes.
 fn quoted(
     text: &str,
     start: usize,

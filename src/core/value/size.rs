@@ -32,11 +32,12 @@ pub enum Reason {
 /// Fractions of a byte are truncated. As in Docker on x86-64, 2^63 bytes or more silently become
 /// `i64::MIN`.
 pub fn read(text: &str) -> Result<i64, ValueParseError<Reason>> {
+    // The unit is what follows the last digit, point or space. One space may precede it, as in `512 mb`.
     let amount = text.trim_end_matches(|c| !matches!(c, '0'..='9' | '.' | ' '));
     let number = amount.trim_suffix(' ');
     let unit = &text[amount.len()..];
     // Docker's message keeps the case of a suffix that is longer than every unit.
-    let suffix = if unit.len() > 3 { unit.to_owned() } else { lower_text(unit) };
+    let suffix = if unit.len() > "kib".len() { unit.to_owned() } else { lower_text(unit) };
     let power = UNITS.iter().position(|it| it.contains(&suffix.as_str()));
 
     let invalid = || Reason::Invalid { text: text.to_owned() };

@@ -59,8 +59,11 @@ impl TaskLives {
             && self.0.get(&task.id).map_or(is_checked, |it| it.is_checked)
     }
 
-    /// Returns `None` unless the task failed its health check. `delays` are the current ones of its service.
+    /// Describes how long a task lived before it failed its health check, or returns `None` if it ended for another
+    /// reason. `delays` are the current timeouts of its service, and apply if no poll saw the task before it ended.
     pub(super) fn failure(&self, task: &Task, delays: AllowedDelays) -> Option<HealthFailure> {
+        // Swarm records no error if an unhealthy server stops gracefully. It shows as a task with a health check that
+        // exited with 0 and was never seen running. `false` leaves out a task that no poll saw before its end.
         let has_never_passed = self.may_be_unhealthy(task, false) && !self.has_run(task);
         if !task.error().is_unhealthy() && !has_never_passed {
             return None;
@@ -72,7 +75,8 @@ impl TaskLives {
         Some(HealthFailure {
             lifetime: task.age.saturating_sub(started_at.unwrap_or(0)),
             is_exact: started_at.is_some(),
-            // A task that is never healthy cannot outlive all its delays by much.
+            // Without an observation, go by its age: a task that is never healthy ends within its delays plus the time
+            // to pull its image.
             was_healthy: life.map_or(task.age > delays.total.saturating_add(PULL), |it| it.has_run),
             start_period: delays.start_period,
         })

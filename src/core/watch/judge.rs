@@ -120,7 +120,9 @@ fn report_of_removed(history: &ServiceObservations) -> (Progress, ProgressDetail
     (progress, ProgressDetails::default())
 }
 
-/// Records when each task began to stop. Returns whether one can still be expected to free its node.
+/// Updates `stopping`, which maps the ID of each stopping task to the time when it was first seen stopping.
+///
+/// Returns whether one of them may still release its ports and memory, for which a pending task may be waiting.
 fn track_stopping<'a>(
     stopping: &mut BTreeMap<String, u64>,
     views: impl Iterator<Item = &'a ServiceView<'a>>,
@@ -129,6 +131,7 @@ fn track_stopping<'a>(
     let known = std::mem::take(stopping);
     let mut may_free_room = false;
     for view in views {
+        // If a task takes much longer than its grace period, its node is presumably down.
         let limit = view.context.delays(view.service).stop_grace_period + STOP_MARGIN;
         for task in view.stopping() {
             let since = known.get(&task.id).copied().unwrap_or(now);
@@ -280,19 +283,24 @@ impl<'a> ServiceView<'a> {
         slots.filter(|(_, node)| !self.context.is_lost(node)).collect::<BTreeSet<_>>().len() as u64
     }
 
-    /// The slots in which tasks have failed and none runs now.
+    /// Returns the slots in which tasks have failed and none works now, with their numbers of failures. A slot is a
+    /// replica, or a node of a global service. Slots that the service doesn't need any more are left out.
     fn failing_slots<'h>(
         &self,
         history: &'h ServiceObservations,
     ) -> Vec<(&'h WatchedSlot, FailureCount)> {
-        // A slot without a successor was scaled down, or its node no longer matches the constraints.
+        // If the service has the tasks that it needs, a slot without a successor was scaled down, or its node has
+        // stopped matching the constraints. For a global service, that is certain only if restarts are unlimited:
+        // otherwise, Swarm may have given up on the slot.
         let needs_no_more = match self.service.kind {
             Kind::Replicated(count) | Kind::Job(count) => self.done() >= count,
             Kind::Global | Kind::GlobalJob => max_tasks(self.service).is_none() && self.done() > 0,
         };
         let is_gone = |slot: &WatchedSlot| {
             let (_, node) = slot;
-            self.context.is_lost(node) || (needs_no_more && !self.claimed.contains(slot))
+            let has_successor = self.claimed.contains(slot);
+            // A *lost* node is down or drained.
+            self.context.is_lost(node) || (needs_no_more && !has_successor)
         };
         let counts = history.failure_counts().into_iter();
         counts.filter(|(slot, _)| !self.filled.contains(slot) && !is_gone(slot)).collect()
@@ -341,19 +349,29 @@ impl<'a> ServiceView<'a> {
             .find(|it| it.state == TaskState::Pending && it.error() != TaskError::None)
     }
 
+    /// Records in `history` since when each condition of the service has held, and when it last changed. One poll can't
+    /// show that, and most verdicts depend on it.
+    ///
+    /// `may_free_room` says whether a stopping task may still release its ports and memory.
     fn update_timers(&self, history: &mut ServiceObservations, may_free_room: bool, now: u64) {
         let desired = self.desired(history);
+        // A global service that no node matches has no tasks. It is waiting, not finished.
         let has_no_node = self.is_global() && desired == 0;
         let is_settled = self.done() >= desired && self.old.is_empty() && !has_no_node;
+        // A *stranded* task belongs to a job and is on a node that is down. A task for which the scheduler finds no
+        // node doesn't count while it may only be waiting for another one to stop.
         let is_pending = has_no_node
             || self.stranded().is_some()
             || (self.unschedulable().is_some() && !may_free_room);
+        // A slot is *abandoned* if its task has failed and Swarm has created no successor.
         let is_abandoned =
             self.failing_slots(history).iter().any(|(slot, _)| !self.claimed.contains(slot));
+        // A task stays `New` until Swarm has allocated its networks.
+        let awaits_network = self.fresh.iter().any(|it| it.state == TaskState::New);
 
         track(&mut history.settled, is_settled, now);
         track(&mut history.pending, is_pending, now);
-        track(&mut history.blocked, self.fresh.iter().any(|it| it.state == TaskState::New), now);
+        track(&mut history.blocked, awaits_network, now);
         track(&mut history.abandoned, is_abandoned, now);
 
         let fingerprint = self.fingerprint();
@@ -374,6 +392,7 @@ impl<'a> ServiceView<'a> {
         tasks.fold(hash("", [self.service.update as u8, 0]), u64::wrapping_add)
     }
 
+    /// Returns the state of the service in this poll of a deploy, and the details that explain it.
     fn report(&self, history: &ServiceObservations, now: u64) -> (Progress, ProgressDetails) {
         let state = self.state(history, now);
         let progress = Progress {
@@ -385,6 +404,8 @@ impl<'a> ServiceView<'a> {
         };
 
         let mut details = self.details(history);
+        // In `Watched`, all tasks run and are only being monitored, so a lack of changes is no stall. The exception is
+        // an update that keeps waiting for a task whose node went down before it ran.
         if !state.is_final() && (state != State::Watched || self.lost_while_starting().is_some()) {
             details.stall = self.stall(history, now);
         }
@@ -436,18 +457,23 @@ impl<'a> ServiceView<'a> {
         }
     }
 
-    /// Adds the task that failed last. A server that has ended for good takes its place.
+    /// Adds to `details` which task is to blame, and whether its health check may be the reason.
+    ///
+    /// That is the failed task in `history`, unless a task of a server has exited with 0 and Swarm doesn't replace it.
     fn describe_failure(&self, history: &ServiceObservations, details: &mut ProgressDetails) {
         let program = self.context.program(self.service);
 
         if let Some(task) = &history.failed_task {
             details.failed_task = Some(task.id.clone());
             details.health = history.lives.failure(task, self.context.delays(self.service));
+            // An exit with 0 can be a graceful stop after a failed health check, but is normal for a one-shot such as a
+            // migration.
             details.may_be_unhealthy = self.expectation.lifetime != Lifetime::OneShot
                 && history.lives.may_be_unhealthy(task, program.has_health_check);
         }
 
         if let Some(task) = self.ended_task(history) {
+            // Swarm reports a task as running only after it has passed its health check.
             let is_unhealthy = program.has_health_check && !history.lives.has_run(task);
             details.failed_task = Some(task.id.clone());
             details.ended =
@@ -583,13 +609,15 @@ impl<'a> ServiceView<'a> {
         if was_monitored { MIN_MONITOR } else { self.service.monitor.max(MIN_MONITOR) }
     }
 
-    /// Whether a task has outlived the tasks of its version that crashed directly before it.
+    /// Whether `task` has outlived the tasks of its version that crashed directly before it in its slot. Until then, it
+    /// may just be the next one of a crash loop.
     fn has_recovered(&self, task: &Task, history: &ServiceObservations, now: u64) -> bool {
         let has_crashed = |it: &Task| {
             let is_recorded =
                 history.failed.contains_key(&it.id) || history.earlier_failures.contains(&it.id);
             is_recorded && self.answers.is_up_to_date(self.service, it)
         };
+        // `failed` has the failures of this deploy, and `earlier_failures` those from before it.
         if history.failed.is_empty() && history.earlier_failures.is_empty() {
             return true;
         }
@@ -601,8 +629,11 @@ impl<'a> ServiceView<'a> {
         let lives: Vec<u64> =
             earlier.iter().rev().take_while(|it| has_crashed(it)).map(|it| it.age).collect();
 
-        // One crash is not a loop yet, but it is worth a short wait to see whether it becomes one.
+        // It takes two crashes to make a loop. If the latest was during startup, one is enough, because it is worth a
+        // short wait to see whether it repeats.
         let min_crashes = if lives.first().is_some_and(|it| *it < STARTUP) { 1 } else { 2 };
+        // `task.age` ends when the task reached its current state. Add the time since then by the manager's clock,
+        // which may be unknown, or the time for which all tasks have been seen running, whichever is longer.
         let watched = history.settled.map_or(0, |since| now.saturating_sub(since));
         let age = task.age.saturating_add(self.context.time_in_state(task).max(watched));
         has_recovered(age, &lives, min_crashes)
@@ -646,6 +677,9 @@ impl<'a> ServiceView<'a> {
         }
     }
 
+    /// If neither the update nor any task has changed for a while, returns for how long, and which task the deploy is
+    /// waiting for. The stall is *hopeless* once it lasts longer than an image pull and the service's own delays
+    /// explain.
     fn stall(&self, history: &ServiceObservations, now: u64) -> Option<Stall> {
         let duration = now.saturating_sub(history.changed_at);
         if duration < STALL_NOTICE {
@@ -657,6 +691,7 @@ impl<'a> ServiceView<'a> {
             node: task.node.clone(),
             state,
         };
+        // The deploy waits for a job or a migration to complete, and for other tasks only to run.
         let is_awaited = |task: &&&Task| self.must_complete() || task.state < TaskState::Running;
         let unfinished = self.fresh.iter().filter(is_awaited).max_by_key(|it| it.state);
 
@@ -664,6 +699,8 @@ impl<'a> ServiceView<'a> {
         let is_working = unfinished.is_some_and(|it| it.state == TaskState::Running);
         let limit = STALL_LIMIT.saturating_add(self.context.delays(self.service).total);
 
+        // Name the task that holds up the others: one whose node went down before it ran, then one that is still
+        // stopping, and otherwise the unfinished one that has got furthest.
         let stopping = self.stopping().next().map(|it| awaited(it, "stopping"));
         let lost = self.lost_while_starting().map(|it| awaited(it, "lost"));
         let task =
@@ -672,7 +709,8 @@ impl<'a> ServiceView<'a> {
     }
 }
 
-/// Returns the tasks that have completed and need no immediate successor.
+/// Returns the tasks that have exited with 0 and that Swarm doesn't replace right away, as for a job or with
+/// `restart_policy: {condition: on-failure}`.
 fn completed_tasks<'a>(
     service: &Service,
     tasks: &[&'a Task],
@@ -680,14 +718,17 @@ fn completed_tasks<'a>(
 ) -> Vec<&'a Task> {
     let is_complete = |task: &&Task| task.state == TaskState::Complete;
     if service.is_job() {
+        // Swarm also lists the tasks of a job's earlier runs.
         let current = tasks.iter().copied().filter(|it| it.iteration == service.iteration);
         return current.filter(is_complete).collect();
     }
+    // Swarm restarts the tasks of this service whatever their exit code.
     if !expectation.allows_completion() {
         return Vec::new();
     }
 
     if expectation.is_scheduled() {
+        // A *scheduled* script repeats by a long `restart_policy.delay`, so its newest task is the next run.
         return scheduled_runs(service, tasks, expectation);
     }
 
@@ -695,14 +736,15 @@ fn completed_tasks<'a>(
     newest.into_values().filter(is_complete).collect()
 }
 
-/// Returns a task for each slot of a scheduled script that has nothing to do until its next run.
-///
-/// Swarm can stop the waiting task and create another, as after a restart of the manager. Such a task is no run.
+/// Returns a task for each slot of a scheduled script that has nothing to do until its next run. Such a script repeats
+/// by a long `restart_policy.delay`, during which its next task waits with the desired state `Ready`.
 fn scheduled_runs<'a>(
     service: &Service,
     tasks: &[&'a Task],
     expectation: TaskExpectation,
 ) -> Vec<&'a Task> {
+    // A task counts as a run if it has completed, has failed, or is under way. A waiting task doesn't, even if Swarm
+    // has stopped and replaced it, as after a restart of the manager.
     let is_run = |task: &&Task| {
         task.state == TaskState::Complete
             || expectation.is_failure(task.state, task.error())
@@ -710,12 +752,14 @@ fn scheduled_runs<'a>(
     };
     let mut last_runs = newest_by_slot(service, tasks.iter().copied().filter(is_run));
 
-    // Enough stopped tasks push the last run out of Swarm's history.
+    // Enough stopped tasks push the last run out of Swarm's history. A task that waits for a distant run then stands in
+    // for it.
     let mut waiting: Vec<&Task> = tasks.to_vec();
     waiting.retain(|it| {
         is_distant_run(it, expectation) && !last_runs.contains_key(&slot(service, it))
     });
 
+    // The last run must have succeeded. `Remove` means that its slot was scaled down.
     last_runs.retain(|_, it| it.state == TaskState::Complete && it.desired != TaskState::Remove);
     last_runs.into_values().chain(waiting).collect()
 }

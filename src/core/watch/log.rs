@@ -151,7 +151,7 @@ fn in_command(line: &str) -> Vec<Range<usize>> {
     [0].into_iter().chain(starts).flat_map(after).collect()
 }
 
-/// Replaces byte ranges with the mask. They may overlap.
+/// Hides the secrets at these byte ranges of `text`. Ranges that overlap or touch share one mask.
 fn masked(text: &str, mut ranges: Vec<Range<usize>>) -> String {
     ranges.retain(|range| text.get(range.clone()).is_some_and(|secret| !secret.is_empty()));
     ranges.sort_unstable_by_key(|it| it.start);
@@ -159,7 +159,8 @@ fn masked(text: &str, mut ranges: Vec<Range<usize>>) -> String {
     let mut out = String::new();
     let mut done = 0;
     for range in ranges {
-        if range.start > done || done == 0 {
+        let is_first = done == 0;
+        if is_first || range.start > done {
             out.push_str(&text[done..range.start]);
             out.push_str(MASK);
         }

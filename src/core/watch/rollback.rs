@@ -14,16 +14,20 @@ pub struct RollbackEffect {
 }
 
 impl RollbackEffect {
-    /// Reads an item of `GET /services`. A rollback follows the settings of the spec to which it returns.
+    /// Finds out from an item of `GET /services` whether a rollback would stop tasks before replacing them, although
+    /// the service is updated with `order: start-first`. Returns the default, with no such effect, otherwise.
     pub(super) fn read(service: &Value) -> Self {
         let spec = &service["Spec"];
         let previous = &service["PreviousSpec"];
+        // A rollback follows the settings of the spec to which it returns.
         let config = &previous["RollbackConfig"];
-        if previous.is_null()
-            || spec["UpdateConfig"]["Order"] != UpdateOrder::StartFirst.as_str()
-            || config["Order"] == UpdateOrder::StartFirst.as_str()
-            || spec["TaskTemplate"] == previous["TaskTemplate"]
-        {
+        let update_starts_first = spec["UpdateConfig"]["Order"] == UpdateOrder::StartFirst.as_str();
+        let rollback_starts_first = config["Order"] == UpdateOrder::StartFirst.as_str();
+        if !update_starts_first || rollback_starts_first {
+            return Self::default();
+        }
+        // Without a previous spec, or with the same task template in it, no task is replaced.
+        if previous.is_null() || spec["TaskTemplate"] == previous["TaskTemplate"] {
             return Self::default();
         }
 
@@ -31,6 +35,8 @@ impl RollbackEffect {
         let replicas = spec["Mode"]["Replicated"]["Replicas"].as_u64();
         Self {
             changes_order: true,
+            // A parallelism of 0 means all at once. Without a number of replicas, as for a global service, assume the
+            // worst.
             stops_all_tasks: at_once == 0 || replicas.is_none_or(|it| it <= at_once),
         }
     }

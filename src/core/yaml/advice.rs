@@ -37,7 +37,10 @@ impl Advice {
     }
 }
 
-/// Builds the error for a fault. Prefers the cause that recovery found to go-yaml's message.
+/// Turns a YAML syntax error into the error that users see, with help and a fix if there is one.
+///
+/// Error recovery has tried edits on a copy of `text`, and the one that worked suggests a cause, such as an unclosed
+/// quote. A message about that cause is preferred, then our wording of go-yaml's problem, and then go-yaml's own.
 pub(super) fn explain(source: SourceId, text: &str, fault: &RecoveredError) -> Error {
     let failure = &fault.failure;
     let advice = by_cause(text, failure, fault.cause)
@@ -57,6 +60,7 @@ pub(super) fn explain(source: SourceId, text: &str, fault: &RecoveredError) -> E
         help: advice.help,
         related: advice.open_bracket.map(|at| (span(at, at + 1), "opened here".into())),
         repair,
+        // The line might belong to the `|` or `>` block above it.
         may_be_text: matches!(fault.cause, SyntaxErrorCause::StrayText(_)),
     }
 }

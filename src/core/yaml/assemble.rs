@@ -85,7 +85,10 @@ fn unknown_anchor(source: SourceId, alias: &UnknownAlias) -> Error {
     Error::from_go_yaml(span(source, alias.start, alias.end), problem, Some(help))
 }
 
-/// Returns the first location and the number of the errors beyond the limits of the graph and the decoder.
+/// Returns the first location and the total number of the errors that were omitted because there were too many.
+///
+/// There are two lists with a limit: the aliases without an anchor in `graph`, and the errors of decoding, whose
+/// omitted part is `of_decoder`.
 fn unlisted_errors(
     source: SourceId,
     graph: &NodeGraph,

@@ -135,12 +135,15 @@ impl<'t> InputCursor<'t> {
         }
 
         let last = self.peek(width - 1);
+        // Columns count characters, so `inner` counts the UTF-8 continuation bytes so far. `\r\n` has two characters,
+        // whereas a break outside ASCII is one character of several bytes.
         let characters = if self.byte() < 0x80 { width } else { 1 };
         self.inner += width - characters;
         self.at += width;
         self.line += 1;
         self.line_index = self.at - self.inner;
 
+        // The only breaks of three bytes are U+2028 (`E2 80 A8`) and U+2029 (`E2 80 A9`).
         match (width, last) {
             (3, 0xA8) => "\u{2028}",
             (3, _) => "\u{2029}",

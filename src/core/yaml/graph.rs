@@ -248,7 +248,10 @@ impl<'t> NodeGraph<'t> {
         }
     }
 
-    /// Records the use of an anchor, and returns the shape of the alias.
+    /// Resolves the alias `*name` at the bytes `start..end` to the node of its anchor, and records the use.
+    ///
+    /// If no anchor has that name, the target is `NONE`, and the alias is recorded for an error. Beyond `MAX_UNKNOWN`
+    /// such aliases, only their number and the location of the first are kept.
     pub(super) fn alias(&mut self, name: &'t str, start: u32, end: u32) -> GraphNodeShape<'t> {
         let Some(&at) = self.names.get(name) else {
             if self.unknown.len() < MAX_UNKNOWN {

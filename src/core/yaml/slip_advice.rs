@@ -18,7 +18,10 @@ pub struct TypingSlip {
 }
 
 impl TypingSlip {
-    /// Words a `slip` in `text`, which `edits` correct.
+    /// Builds the message, the help and the fix for a *slip* in `text`, which is a missing or wrong dash, colon or
+    /// space. `edits` correct it.
+    ///
+    /// If another slip explains the line equally well (`alternative`), the message names both, and no fix is offered.
     pub(super) fn new(
         source: SourceId,
         text: &str,
@@ -48,7 +51,9 @@ impl TypingSlip {
     }
 }
 
-/// Returns the message and the help for the only explanation of a line that is `written` like this.
+/// Returns the message and the help for a typing mistake of this `kind` in the line `written`.
+///
+/// They repeat the line's key only if it is a plain word, and never its value, which can be a password.
 fn describe(kind: SlipKind, written: &str) -> (String, String) {
     let is_word =
         |it: &&str| it.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte));

@@ -74,7 +74,9 @@ impl Address {
 }
 
 impl Constraint {
-    /// Whether a node meets the constraint (`NodeMatches` in Swarm's source).
+    /// Whether a node meets the constraint (`NodeMatches` in Swarm's source). A missing label counts as empty.
+    ///
+    /// With an unknown key or an invalid address, no node matches, even for `!=`.
     pub fn matches(&self, node: &NodeFacts) -> bool {
         let label = |labels: &BTreeMap<String, String>, name: &str| {
             self.compare(labels.get(name).map_or("", String::as_str))
@@ -91,6 +93,7 @@ impl Constraint {
             Key::Arch => self.compare(node.arch),
             Key::NodeLabel(name) => label(node.labels, name),
             Key::EngineLabel(name) => label(node.engine_labels, name),
+            // The value is an address or a network, as in `node.ip == 10.0.0.0/24`.
             Key::Ip => Address::read(&self.value.text).is_some_and(|value| {
                 let inside = node.address.parse().is_ok_and(|it| value.contains(it));
                 inside == (self.operator == Operator::Equal)

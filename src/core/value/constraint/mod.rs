@@ -162,6 +162,8 @@ fn is_letter(c: char) -> bool {
 }
 
 impl Key {
+    /// Parses the left side of a placement constraint, such as `node.role` or `node.labels.zone`. As in Swarm, case is
+    /// ignored, except in the name of a label, and a label needs a name.
     fn read(text: &str) -> Self {
         let label = |prefix: &str| {
             let (start, name) = text.split_at_checked(prefix.len())?;

@@ -166,7 +166,8 @@ impl<'a> Written<'a> {
             && self.digest.is_none_or(grammar::is_digest)
     }
 
-    /// Returns Docker's error, if there is one. `image` is the result of [`Self::image`].
+    /// Returns the error with which Docker refuses this image reference, if it does. The checks are in Docker's order.
+    /// `image` has the parsed parts, from [`Self::image`].
     fn fault(&self, image: &Image) -> Option<ValueParseError<Reason>> {
         // Docker's message takes everything before the colon as the name, even `@sha256`.
         let start = self.repository.start;
@@ -177,8 +178,13 @@ impl<'a> Written<'a> {
         }
 
         if !self.is_well_formed() {
-            let is_case = Written::split(&lower_text(self.text)).is_well_formed();
-            let reason = if is_case { Reason::Uppercase { name: None } } else { Reason::Format };
+            // Docker has a second message about case, without a name, for a reference that is valid in lowercase.
+            let is_valid_in_lowercase = Written::split(&lower_text(self.text)).is_well_formed();
+            let reason = if is_valid_in_lowercase {
+                Reason::Uppercase { name: None }
+            } else {
+                Reason::Format
+            };
             return Some(ValueParseError::new(reason, 0..self.text.len()));
         }
 

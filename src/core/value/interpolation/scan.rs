@@ -29,8 +29,11 @@ impl<'a> DollarScanner<'a> {
         self.text.get(from..).unwrap_or_default()
     }
 
-    /// Parses a name at `start` and its optional operator, whose argument extends to the next `}`
-    /// or the end. Returns the expression's range and the end of the name.
+    /// Parses the variable at `start`, after a `$` or `${`, with any operator such as `:-default` or `?message`.
+    /// Returns the range of both and the end of the name, or `None` if no name starts there.
+    ///
+    /// Docker accepts an operator without braces too, as in `$TAG:-latest`. Its argument extends to the next `}` or the
+    /// end of the string.
     fn expression(&mut self, start: usize) -> Option<(Range<usize>, usize)> {
         let rest = self.rest(start);
         let length = rest
@@ -42,8 +45,8 @@ impl<'a> DollarScanner<'a> {
         }
         let name_end = start + length;
         let after = self.rest(name_end);
-        let operator = after.trim_prefix(':').starts_with(['-', '?']);
-        let end = if operator { self.next_brace(name_end) } else { name_end };
+        let has_operator = after.trim_prefix(':').starts_with(['-', '?']);
+        let end = if has_operator { self.next_brace(name_end) } else { name_end };
         Some((start..end, name_end))
     }
 

@@ -89,16 +89,17 @@ fn assemble(mantissa: u64, lost: bool, exponent: i64) -> f64 {
     let exponent = exponent - 2;
     let length = i64::from(exact.bit_width());
     // An `f64` keeps 53 bits, and none below 2^-1074.
-    let lowest = (exponent + length - 53).max(-1074);
-    let shift = lowest - exponent;
-    // `exact` has at most 66 bits, so it rounds to zero long before the shift can overflow.
+    let lowest_bit = (exponent + length - 53).max(-1074);
+    let shift = lowest_bit - exponent;
+    // `exact` has at most 66 bits, so such a shift rounds it to zero. Return before the shift can exceed the 128 bits
+    // of its type.
     if shift > 120 {
         return 0.0;
     }
 
     let kept =
         if shift <= 0 { exact << shift.unsigned_abs() } else { shift_and_round(exact, shift) };
-    kept as f64 * power_of_two(lowest)
+    kept as f64 * power_of_two(lowest_bit)
 }
 
 /// Drops the lowest `shift` bits, rounding to the nearest number with ties to even.

@@ -28,6 +28,8 @@ pub fn format_float_plainly(number: f64) -> String {
     format_general(number, 21)
 }
 
+/// Formats a number like Go's `%g`: in scientific notation if its exponent is below -4 or at least `threshold`. The
+/// exponent then has a sign and at least two digits, as in `1e-05`.
 fn format_general(number: f64, threshold: i32) -> String {
     if number.is_nan() {
         return "NaN".to_owned();

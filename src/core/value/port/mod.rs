@@ -134,6 +134,8 @@ struct Fields<'a> {
 }
 
 impl<'a> Fields<'a> {
+    /// Splits a port in the short syntax, `[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL]`, into the byte ranges of its
+    /// fields, as this `release` of the Docker client does. An absent field is empty.
     fn of(text: &'a str, release: Release) -> Self {
         // Only the address can contain colons, so the fields are counted from the right.
         let cut_last = |end: usize| match text[..end].rfind(':') {
@@ -148,6 +150,7 @@ impl<'a> Fields<'a> {
         let (end, last) = cut_last(text.len());
         let (end, published) = cut_last(end);
         let (target, rest) = cut_at_slash(last);
+        // Docker 28 reads `80/tcp/udp` as `80/tcp`. Docker 29 takes `tcp/udp` as the protocol, and later refuses it.
         let protocol = match release {
             Release::V28 => {
                 let (protocol, _ignored) = cut_at_slash(rest);

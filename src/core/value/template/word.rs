@@ -141,9 +141,12 @@ fn is_in_name(c: char) -> bool {
     c == '_' || c.is_alphanumeric()
 }
 
+/// Reads the name at the start of `rest` in a Go template, such as `.Node`, `$a`, `if` or `printf`. `first` is its
+/// first character. Returns the kind of the token and its length in bytes.
 fn name(rest: &str, first: char) -> (TemplateWordKind, usize) {
     let after = rest[first.len_utf8()..].trim_start_matches(is_in_name);
     let name = &rest[..rest.len() - after.len()];
+    // Go requires a separator or the closing braces after a name, so the `-` in `{{.Node-ID}}` is an error.
     let may_follow = |c: &char| BLANKS.contains(c) || "(),.:|".contains(*c);
     let intruder = after.chars().next().filter(|c| !may_follow(c) && !after.starts_with("}}"));
 
@@ -182,7 +185,8 @@ pub(crate) fn number_length(text: &str) -> usize {
     NUMBER.as_ref().and_then(|it| it.find(text)).map_or(1, |it| it.end())
 }
 
-/// Reads a literal in which a backslash escapes the next character. It must end on its line.
+/// Reads the string or character literal at the start of `rest` in a Go template. Returns `class`, or an error if the
+/// literal is not closed on its line, and the length in bytes.
 fn quoted(rest: &str, quote: char, class: TemplateWordKind) -> (TemplateWordKind, usize) {
     let mut is_escaped = false;
     let stop = rest[1..].find(|c| {
@@ -190,6 +194,7 @@ fn quoted(rest: &str, quote: char, class: TemplateWordKind) -> (TemplateWordKind
         is_escaped = c == '\\' && !is_escaped;
         stops
     });
+    // `stop` counts from after the opening quote. The length adds that quote and the character that ends the literal.
     match stop {
         Some(inner) if rest[1 + inner..].starts_with(quote) => (class, inner + 2),
         _ => (

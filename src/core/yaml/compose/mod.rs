@@ -46,16 +46,20 @@ pub(super) fn first_failure(text: &str) -> Option<Box<GoYamlError>> {
     Composer::new(text, OutlineExtent::FirstDocument, false).document().err()
 }
 
+/// Parses the first YAML document of `text`, the only one that Docker reads, into a graph of nodes with its comments.
+/// Also returns the syntax error, if there is one. `is_json` allows JSON's surrogate pairs.
 fn first_document(text: &str, is_json: bool) -> (NodeGraph<'_>, ParseEnd) {
     let mut composer = Composer::new(text, OutlineExtent::FirstDocument, is_json);
     let failure = composer.document().err();
     let Composer { mut graph, walk, .. } = composer;
+    // After an error, or once the limit on nodes is exceeded (`beyond`), the document's real end is unknown.
     if failure.is_some() || graph.beyond.is_some() {
         graph.end = text.len() as u32;
     }
 
     let (mut outline, step) = walk.finish();
-    // Beyond an error in the grammar, what looks like a quote or comment may be anything.
+    // The `outline`, which is the list of tokens, can extend past an error in the grammar. What looks like a quote or
+    // comment there may be anything, so if there is one, tokenize again, only as far as Docker had read at that `step`.
     if let Some(failure) = failure.as_ref().filter(|it| it.stage == GoYamlStage::Parser) {
         let quote = outline.long_quote.map(|(start, _)| start as u32);
         if quote.max(outline.comments.last().map(|it| it.start)) > Some(failure.at.at) {
@@ -64,6 +68,7 @@ fn first_document(text: &str, is_json: bool) -> (NodeGraph<'_>, ParseEnd) {
     }
 
     graph.comments = outline.comments;
+    // Comments have the same limit as nodes.
     graph.beyond = graph.beyond.or(graph.comments.get(MAX_NODES).map(|it| (it.start, it.end)));
     (graph, ParseEnd { failure, long_quote: outline.long_quote })
 }
@@ -93,9 +98,10 @@ impl<'t> Composer<'t> {
         }
     }
 
-    /// Adds the next document to the graph. Returns `false` at the end of the input.
+    /// Parses the next YAML document into the graph. Returns `false` at the end of the input.
     pub(super) fn document(&mut self) -> ParseResult<bool> {
         let outcome = self.read_document();
+        // An error can leave lists and mappings open. Close them, so that the nodes before it are usable.
         while !self.open.is_empty() {
             self.close(None);
         }
@@ -103,6 +109,7 @@ impl<'t> Composer<'t> {
         match outcome {
             Ok(found) => Ok(found),
             Err(ComposerStop::Failed(failure)) => Err(failure),
+            // Exceeding the limit on nodes is not a syntax error. Its location is kept and reported later.
             Err(ComposerStop::Full(start, end)) => {
                 self.graph.beyond = Some((start, end));
                 Ok(true)

@@ -46,7 +46,10 @@ struct Properties {
 }
 
 impl<'t> Composer<'t> {
-    /// Adds the node that starts at the next step. A list or mapping is left open.
+    /// Adds the YAML node that starts at the next token, or *piece*, to the graph, and fails if none starts there. A
+    /// list or mapping is only opened, and `fill_collections` reads its entries.
+    ///
+    /// `position` says what surrounds the node: an indented block can't start inside brackets, for example.
     #[inline]
     pub(super) fn node(&mut self, position: NodePosition) -> ComposerResult<()> {
         let ahead = self.walk.ahead()?;
@@ -183,7 +186,8 @@ impl<'t> Composer<'t> {
         self.add(EMPTY, mark, at, at).map(drop)
     }
 
-    /// Adds a collection whose first piece is `first`, and leaves it open.
+    /// Adds an empty list or mapping that starts at the token `first`, and makes it the parent of the nodes that
+    /// follow. `form` says how it is written, and `mark` is the position that Docker's errors give for it.
     pub(super) fn begin(
         &mut self,
         form: CollectionSyntax,

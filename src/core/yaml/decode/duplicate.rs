@@ -61,8 +61,11 @@ impl YamlDecoder<'_, '_> {
         repeated
     }
 
-    /// Adds the mappings under the `repeated` keys of `id` to the `entries` with those keys. With two `networks`
-    /// sections, the networks of the second would otherwise be reported as undeclared.
+    /// Merges the value of each duplicate key of the mapping `id` into the first entry with that key. With two
+    /// `networks` sections, the networks of the second would otherwise be reported as undeclared.
+    ///
+    /// `repeated` has the sorted IDs of the duplicates, of which only the first few are read. `route` has the aliases
+    /// that lead to the mapping.
     pub(super) fn join_repeats(
         &mut self,
         id: GraphNodeId,
@@ -149,8 +152,10 @@ impl YamlDecoder<'_, '_> {
     }
 }
 
-/// Completes the `first` value of a key with its `repeat`, unless they contradict each other, as two services of one
-/// name do in their `image`.
+/// Guesses what a duplicate key was meant to hold, by adding to its `first` value the entries that only its `repeat`
+/// has.
+///
+/// Nothing is added if the two contradict each other, as two services of one name do in their `image`.
 fn join(first: &mut Node, repeat: Node) {
     if first.is_null() && !repeat.is_null() {
         *first = repeat;
@@ -158,6 +163,7 @@ fn join(first: &mut Node, repeat: Node) {
         let known: FxHashMap<_, _> =
             own.entries.iter().map(|it| (&it.key.text, &it.node)).collect();
         let contradicts = |entry: &Entry| {
+            // An empty value or a mapping declares something, such as a network. Two sections may both declare it.
             let is_declaration = entry.node.is_null() || entry.node.as_map().is_some();
             !is_declaration && known.get(&entry.key.text).is_some_and(|it| **it != entry.node)
         };

@@ -27,7 +27,10 @@ impl YamlDecoder<'_, '_> {
         Map { entries }
     }
 
-    /// Appends all that the mapping `id` has or inherits. Of several entries with one key, the last takes precedence.
+    /// Appends the entries of the mapping `id` and those that it inherits through `<<`, from top to bottom, as Docker
+    /// reads them before version 28. Of several entries with one key, the last takes precedence.
+    ///
+    /// `route` has the aliases that lead to the mapping. `as_text` turns keys such as `80` into strings.
     fn append_entries(
         &mut self,
         id: GraphNodeId,
@@ -35,6 +38,7 @@ impl YamlDecoder<'_, '_> {
         as_text: bool,
         entries: &mut Vec<Entry>,
     ) {
+        // Duplicate keys are allowed here, but are still recorded.
         self.find_duplicates(id, route);
 
         let graph = self.graph;

@@ -47,7 +47,8 @@ pub(super) fn is_merge_key(key: &RawNode) -> bool {
         && key.tag.as_deref().map_or(*style == ScalarStyle::Plain, |it| it == resolve::MERGE))
 }
 
-/// Returns the nodes that the `value` of one merge key lists, in the order of their precedence.
+/// Returns the nodes that the `value` of a merge key lists, such as `*a` and `*b` in `<<: [*a, *b]`, in the order of
+/// their precedence. Each comes with whether it is a mapping, an alias without an anchor, or invalid.
 pub(super) fn bases(graph: &NodeGraph, value: GraphNodeId) -> Vec<(GraphNodeId, MergeSource)> {
     let base = |id| match graph.resolved(id) {
         NONE => (id, MergeSource::Unknown),
@@ -61,6 +62,7 @@ pub(super) fn bases(graph: &NodeGraph, value: GraphNodeId) -> Vec<(GraphNodeId, 
         _ => vec![base(value)],
     };
 
+    // Docker stops at the first one that is no mapping. Keep that one, so that it is reported.
     if let Some(invalid) = bases.iter().position(|&(_, base)| base == MergeSource::Invalid) {
         bases.truncate(invalid + 1);
     }

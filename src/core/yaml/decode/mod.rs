@@ -143,7 +143,8 @@ impl YamlDecoder<'_, '_> {
         }
     }
 
-    /// Reports a go-yaml error. Returns it, unless it was suppressed or the limit was reached.
+    /// Records go-yaml's error `problem` for the node `id`, and returns it so that the caller can amend it. Returns
+    /// `None` if it is not listed. Errors beyond `MAX_ERRORS` are only counted.
     fn report(
         &mut self,
         id: GraphNodeId,
@@ -151,6 +152,7 @@ impl YamlDecoder<'_, '_> {
         problem: String,
         help: &str,
     ) -> Option<&mut Error> {
+        // The node is inside a mapping with duplicate keys, where Docker reports nothing else.
         if route.is_muted {
             return None;
         }

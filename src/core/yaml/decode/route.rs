@@ -71,8 +71,8 @@ impl AliasCopies {
 }
 
 impl YamlDecoder<'_, '_> {
-    /// Returns the node that an alias stands for and the route to it. Returns `None` if it has no anchor, if the
-    /// route would be a circle, or if a limit is exceeded.
+    /// Follows a YAML alias to the node of its anchor. `route` has the aliases that lead to `alias`, and is returned
+    /// with this one added. Returns `None` if the alias can't be followed.
     pub(super) fn jump(
         &mut self,
         alias: GraphNodeId,
@@ -81,9 +81,11 @@ impl YamlDecoder<'_, '_> {
         let GraphNodeShape::Alias { name, target } = self.graph.node(alias).shape else {
             return None;
         };
+        // The anchor is unknown, or aliases have already copied too much. Both are reported elsewhere.
         if target == NONE || self.copies.is_closed {
             return None;
         }
+        // Meeting an alias again on its own route means a cycle, as in `a: &a {b: *a}`.
         if self.copies.trail[..route.aliases as usize].contains(&alias) {
             let problem = format!("anchor '{name}' value contains itself");
             let help = "move the shared part to a separate anchor";
@@ -93,7 +95,11 @@ impl YamlDecoder<'_, '_> {
         Some((target, self.copies.extend(route, alias).through(self.span(alias))))
     }
 
-    /// Enters a node in the account. The outermost alias is blamed for too many copies.
+    /// Counts a decoded node toward Docker's limit on the share of nodes that aliases copy. `route` has the aliases
+    /// that lead to the node, if any.
+    ///
+    /// The first time that the limit is exceeded, this reports the outermost of them, and sets `is_closed` so that no
+    /// further alias is expanded.
     #[inline]
     pub(super) fn charge_node(&mut self, route: AliasPath) {
         if !route.is_copy() {
@@ -114,7 +120,7 @@ impl YamlDecoder<'_, '_> {
         }
     }
 
-    /// Enters a key in the account, and its target if it is an alias.
+    /// Like [`Self::charge_node`] for a key. If that is an alias, its target counts too.
     pub(super) fn charge_key(&mut self, key: GraphNodeId, route: AliasPath) {
         self.charge_node(route);
         if ![key, NONE].contains(&self.graph.resolved(key)) {
@@ -123,7 +129,11 @@ impl YamlDecoder<'_, '_> {
         }
     }
 
-    /// Enters a string in the account. Docker shares strings, so it needs no such limit.
+    /// Counts a string toward the limit on the text that aliases copy, if `route` leads to it through an alias. Docker
+    /// shares such strings instead of copying them, so only this parser has the limit.
+    ///
+    /// The first time that it is exceeded, this reports the outermost alias, and sets `is_closed` so that no further
+    /// alias is expanded.
     pub(super) fn charge_text(&mut self, text: &str, route: AliasPath) {
         if !route.is_copy() || self.copies.is_closed {
             return;

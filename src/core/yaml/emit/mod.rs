@@ -52,6 +52,8 @@ pub fn document(item: &Item) -> String {
     out
 }
 
+/// Writes a YAML mapping with its keys at the column `indent`. `first_is_placed` means that the output is already at
+/// that column, as after `- `.
 fn map(entries: &[(String, Item)], indent: usize, first_is_placed: bool, out: &mut String) {
     for (at, (key, value)) in entries.iter().enumerate() {
         if at > 0 || !first_is_placed {
@@ -62,6 +64,7 @@ fn map(entries: &[(String, Item)], indent: usize, first_is_placed: bool, out: &m
             out.push(':');
             after_key(value, indent, out);
         } else {
+            // A very long key, or one of several lines, needs YAML's explicit form: `? key` with `: value` below it.
             out.push_str("? ");
             scalar::write(key, indent + 2, out);
             out.push('\n');

@@ -22,12 +22,15 @@ enum Part {
     Letter(char),
 }
 
+/// Splits a key into the parts by which go-yaml sorts it, so that `a2` comes before `a10`. A part is a letter, a run of
+/// digits, or another character, which counts as a number without digits.
 fn parts(key: &str) -> impl Iterator<Item = Part> {
     let mut rest = key;
     let mut follows_number = false;
     std::iter::from_fn(move || {
         let first = rest.chars().next()?;
         let digits = rest.bytes().take_while(u8::is_ascii_digit).count();
+        // As in Go, a number that is too long wraps around.
         let append =
             |sum: i64, digit: u8| sum.wrapping_mul(10).wrapping_add(i64::from(digit - b'0'));
         let part = match (first.is_alphabetic(), follows_number) {

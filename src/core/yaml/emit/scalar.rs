@@ -57,14 +57,17 @@ fn has_space_after_break(value: &str) -> bool {
     value.split(BREAKS).skip(1).any(|line| line.starts_with(' '))
 }
 
-/// Writes a literal block. Like go-yaml, this loses the first of any leading line breaks, because
-/// it ends the header line.
+/// Writes a string as a YAML `|` block, with its lines at the column `indent`. As in go-yaml, a leading line break of
+/// the string also ends the header line, and so is lost.
 fn block(value: &str, indent: usize, out: &mut String) {
     let body = value.trim_end_matches('\n');
     out.push('|');
+    // A parser infers the indentation from the first line. If that is empty or starts with a space, state it: two
+    // spaces.
     if value.starts_with(' ') || value.starts_with(BREAKS) {
         out.push('2');
     }
+    // By default, a block ends with one line break after its text. `-` means none, and `+` keeps all of them.
     match value.len() - body.len() {
         0 => out.push('-'),
         1 if !body.is_empty() => {}

@@ -65,10 +65,14 @@ pub(super) struct IndentWidths {
     pub(super) list: usize,
 }
 
-/// Returns the most common indentation widths.
+/// Returns by how many spaces a document usually indents a mapping and a list below their key, so that the formatter
+/// keeps its style. Only widths of 2 to 8 count as a style. The default is 2, and lists default to the width of
+/// mappings.
 pub(super) fn steps(blocks: &[BlockCollection]) -> IndentWidths {
     let usual = |is_list: bool| {
         let mut counts: BTreeMap<usize, usize> = BTreeMap::new();
+        // The column of a block inside a list item, or in the middle of a line, follows from what precedes it. `old` is
+        // the column before formatting.
         for block in blocks.iter().filter(|it| it.is_list == is_list && it.begins_line) {
             let parent = block.parent.and_then(|at| blocks.get(at)).filter(|it| !it.is_list);
             if let Some(parent) = parent {

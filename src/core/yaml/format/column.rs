@@ -27,7 +27,10 @@ struct Columns<'a> {
     changes: Vec<Change>,
 }
 
-/// Sets the `shift` of each line, and returns the spacing changes within lines.
+/// Plans the indentation of a YAML document from its tokens, the `pieces`. Sets the `shift` of each line to the number
+/// of columns by which it moves, and returns the edits of the spaces within lines, as after `:`.
+///
+/// `wanted` has the indexes of the lines that are selected for formatting.
 pub(super) fn place(
     text: &str,
     lines: &mut [DocumentLine],
@@ -53,25 +56,28 @@ pub(super) fn place(
 }
 
 impl Columns<'_> {
+    /// Chooses the new position of each token, or *piece*, in order. `self.open` tracks the indented lists and
+    /// mappings, the *blocks*, that enclose it.
     fn visit_pieces(&mut self, pieces: &[YamlPiece]) {
-        let mut begun = 0;
+        let mut next_block = 0;
         let mut last: Option<&YamlPiece> = None;
         for piece in pieces {
             if piece.kind == YamlPieceKind::Dedent {
                 self.open.pop();
             }
+            // The end of a block or of the input has no text to move.
             if !piece.is_written() {
                 continue;
             }
 
             if piece.opens_block {
-                self.start(begun, piece, last);
-                begun += 1;
+                self.place_block(next_block, piece, last);
+                next_block += 1;
             } else {
-                self.piece(piece, last);
+                self.place_piece(piece, last);
             }
 
-            self.within(piece);
+            self.track_brackets_and_scalars(piece);
             last = Some(piece);
         }
     }
@@ -85,18 +91,20 @@ impl Columns<'_> {
         self.open.last().and_then(|&at| self.blocks.get(at))
     }
 
-    /// Chooses the new column of the block `number`, which starts at `piece`.
-    fn start(&mut self, number: usize, piece: &YamlPiece, last: Option<&YamlPiece>) {
+    /// Chooses the new column of the indented list or mapping with the index `number`, which starts at the token
+    /// `piece`, and makes it the innermost open block. `last` is the previous token.
+    fn place_block(&mut self, number: usize, piece: &YamlPiece, last: Option<&YamlPiece>) {
         let Some(block) = self.blocks.get(number).cloned() else { return };
+        // All lines of a block must stay aligned, so it is reindented only if they are all selected for formatting.
         let is_free = self.is_free(&block);
         let new = if self.begins_line(piece.start) {
             let new = if is_free { self.regular_column(&block, last) } else { block.old };
-            self.begin(piece.start, new);
+            self.move_line(piece.start, new);
             new
         } else {
             // The block starts within a line, as after `- `, and moves with that line.
             if is_free {
-                self.gap(piece, last);
+                self.normalize_gap(piece, last);
             }
             block.old.saturating_add_signed(self.shift)
         };
@@ -107,25 +115,28 @@ impl Columns<'_> {
         self.open.push(number);
     }
 
-    /// Positions a piece that does not start a block.
-    fn piece(&mut self, piece: &YamlPiece, last: Option<&YamlPiece>) {
+    /// Formats the space before a token that doesn't start a list or mapping: its indentation if it begins a line, and
+    /// otherwise the gap after the previous token `last`.
+    fn place_piece(&mut self, piece: &YamlPiece, last: Option<&YamlPiece>) {
         if !self.begins_line(piece.start) {
-            return self.gap(piece, last);
+            return self.normalize_gap(piece, last);
         }
 
         let old = piece.start.column as usize;
-        let is_wanted = self.wanted.contains(&(piece.start.line as usize))
+        let is_selected = self.wanted.contains(&(piece.start.line as usize))
             && self.wanted.contains(&last_line(piece, self.lines));
         let new = match self.innermost() {
+            // A line inside brackets moves as far as the line that opens them.
             _ if self.brackets > 0 => old.saturating_add_signed(self.bracket_shift),
+            // A further key or dash stays aligned with its block.
             Some(block) if block.old == old => block.new,
-            Some(block) if is_wanted && old > block.old => {
-                // The value is on its own line.
-                block.new + if follows_dash(last) { 2 } else { self.steps.map }
+            // A value on a line of its own goes one level deeper than its key or dash.
+            Some(block) if is_selected && old > block.old => {
+                block.new + if follows_dash(last) { "- ".len() } else { self.steps.map }
             }
             _ => old,
         };
-        self.begin(piece.start, new);
+        self.move_line(piece.start, new);
     }
 
     fn begins_line(&self, at: InputPosition) -> bool {
@@ -134,31 +145,34 @@ impl Columns<'_> {
     }
 
     /// Moves the line that contains `at` to column `new`.
-    fn begin(&mut self, at: InputPosition, new: usize) {
+    fn move_line(&mut self, at: InputPosition, new: usize) {
         let Some(line) = self.lines.get_mut(at.line as usize) else { return };
         self.shift = new as isize - line.indent as isize;
         line.shift = self.shift;
     }
 
-    /// Leaves exactly one space after a `-`, `:` or `,` on the same line.
-    fn gap(&mut self, piece: &YamlPiece, last: Option<&YamlPiece>) {
+    /// Leaves exactly one space between the token `piece` and the previous token `last`, if that is a `-`, `:` or `,`
+    /// on the same line, and the line is selected for formatting. A comma before a closing bracket, as in `[a,]`, is
+    /// exempt.
+    fn normalize_gap(&mut self, piece: &YamlPiece, last: Option<&YamlPiece>) {
         let Some(last) = last.filter(|last| last.start.line == piece.start.line) else { return };
-        let wants = match last.kind {
+        let needs_space = match last.kind {
             YamlPieceKind::Dash | YamlPieceKind::Colon => true,
             YamlPieceKind::Comma => {
                 !matches!(piece.kind, YamlPieceKind::CloseList | YamlPieceKind::CloseMap)
             }
             _ => false,
         };
-        if wants && self.wanted.contains(&(piece.start.line as usize)) {
+        if needs_space && self.wanted.contains(&(piece.start.line as usize)) {
             let range = last.end as usize..piece.start.at as usize;
+            // The rest of the line moves by the difference, and so does a block that starts in it.
             self.shift += 1 - range.len() as isize;
             self.changes.push(Change { range, new: " ".to_owned() });
         }
     }
 
     /// Tracks open brackets, and moves the continuation lines of a scalar with the enclosing block.
-    fn within(&mut self, piece: &YamlPiece) {
+    fn track_brackets_and_scalars(&mut self, piece: &YamlPiece) {
         match piece.kind {
             YamlPieceKind::OpenList | YamlPieceKind::OpenMap => {
                 if self.brackets == 0 {
@@ -170,7 +184,7 @@ impl Columns<'_> {
             YamlPieceKind::CloseList | YamlPieceKind::CloseMap => {
                 self.brackets = self.brackets.saturating_sub(1);
             }
-            YamlPieceKind::Scalar(style) => self.scalar(piece, style),
+            YamlPieceKind::Scalar(style) => self.move_continuation_lines(piece, style),
             _ => {}
         }
     }
@@ -192,11 +206,13 @@ impl Columns<'_> {
         header.split(' ').next().is_some_and(|it| it.contains('+'))
     }
 
-    /// Moves the continuation lines of a scalar, and marks the lines whose trailing whitespace belongs to it.
-    fn scalar(&mut self, piece: &YamlPiece, style: ScalarStyle) {
+    /// Reindents the second and later lines of the scalar `piece`, and gives them the role `Inner`. Sets `is_open` on
+    /// the lines whose trailing whitespace may be part of the value, so that it is not trimmed.
+    fn move_continuation_lines(&mut self, piece: &YamlPiece, style: ScalarStyle) {
         let first = piece.start.line as usize;
         let mut last = last_line(piece, self.lines);
         let is_block = matches!(style, ScalarStyle::Literal | ScalarStyle::Folded);
+        // With `|+` or `>+`, the empty lines after the text belong to the value.
         if is_block && self.keeps_empty_lines(piece) {
             while self.lines.get(last + 1).is_some_and(|it| it.role == LineRole::Blank) {
                 last += 1;
@@ -215,7 +231,8 @@ impl Columns<'_> {
                 line.shift = shift;
                 self.shift = shift;
             }
-            // A block scalar has the ends of the lines after its header. Others end within their last line.
+            // A `|` or `>` scalar includes the ends of all lines after its header. Any other scalar includes the end of
+            // each line but its last.
             line.is_open |= if is_block { number > first } else { number < last };
         }
     }

@@ -32,7 +32,8 @@ pub fn format(text: &str, range: Range<usize>) -> Vec<Change> {
     if is_same { changes } else { Vec::new() }
 }
 
-/// Returns the changes, and whether they preserve the meaning of the document.
+/// Returns the whitespace edits that format the lines touched by the byte `range`, and whether the document has the
+/// same values and comments after them. A document with errors gets no edits.
 pub(super) fn layout(text: &str, range: Range<usize>) -> (Vec<Change>, bool) {
     let before = parse(SourceId::default(), text);
     if !before.errors.is_empty() {
@@ -65,6 +66,8 @@ pub fn apply(text: &str, changes: &[Change]) -> String {
     found
 }
 
+/// Returns the whitespace edits that format the lines touched by the byte `range`, sorted by position. Returns `None`
+/// if the text can't be split into tokens, or has no such lines.
 fn changes(text: &str, range: Range<usize>) -> Option<Vec<Change>> {
     let YamlOutline { pieces, comments, failure: None, .. } =
         YamlOutline::of(text, OutlineExtent::Everything, false)
@@ -74,16 +77,19 @@ fn changes(text: &str, range: Range<usize>) -> Option<Vec<Change>> {
 
     let mut lines = lines(text);
     let line_of = |at: usize| lines.partition_point(|it| it.start <= at).saturating_sub(1);
+    // The end of the range is exclusive, but an empty range still selects its line.
     let last = line_of(range.end.max(range.start + 1) - 1);
     let wanted = line_of(range.start)..last + 1;
 
+    // First decide how far each line and comment moves. Then edit the selected lines.
     let mut changes = column::place(text, &mut lines, wanted.clone(), &pieces);
-    whitespace::comments(&mut lines);
+    whitespace::move_comments(&mut lines);
     let wanted: Vec<&DocumentLine> = lines.get(wanted)?.iter().collect();
     whitespace::tidy(text, &wanted, &mut changes);
-    whitespace::hashes(text, &wanted, &comments, &mut changes);
-    whitespace::end(text, &pieces, &wanted, &mut changes);
+    whitespace::add_space_after_hashes(text, &wanted, &comments, &mut changes);
+    whitespace::end_with_one_break(text, &pieces, &wanted, &mut changes);
 
+    // The steps above also propose edits for whitespace that is already right.
     changes.retain(|it| text.get(it.range.clone()) != Some(&it.new));
     changes.sort_by_key(|it| (it.range.start, it.range.end));
     Some(changes)

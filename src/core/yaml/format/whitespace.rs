@@ -9,7 +9,7 @@ const MAX_LINES_ABOVE: usize = 200;
 
 /// Moves each comment with its line: the next content line if it has the same indentation, and
 /// otherwise a preceding one.
-pub(super) fn comments(lines: &mut [DocumentLine]) {
+pub(super) fn move_comments(lines: &mut [DocumentLine]) {
     let mut below = None;
     for at in (0..lines.len()).rev() {
         match lines[at].role {
@@ -31,11 +31,13 @@ fn comment_shift(lines: &[DocumentLine], at: usize, below: Option<usize>) -> isi
     below.or_else(same_column).or(nearest).map_or(0, |it| it.shift)
 }
 
-/// Applies the new indentation, removes trailing whitespace, and collapses runs of empty lines.
+/// Adds the edits that move each line by its `shift`, remove trailing whitespace, and collapse runs of empty lines.
 pub(super) fn tidy(text: &str, lines: &[&DocumentLine], changes: &mut Vec<Change>) {
     for line in lines {
         let content = text.get(line.start..line.end).unwrap_or_default();
         let is_empty = content.trim_end_matches([' ', '\t']).is_empty();
+        // An `Inner` line continues a scalar, such as a `|` block. Its whitespace can be part of the value, so it moves
+        // even if it has nothing else, and only its spaces count as indentation.
         let has_content =
             if line.role == LineRole::Inner { !content.is_empty() } else { !is_empty };
         if line.shift != 0 && has_content {
@@ -45,6 +47,7 @@ pub(super) fn tidy(text: &str, lines: &[&DocumentLine], changes: &mut Vec<Change
             changes.push(Change { range: line.start..line.start + old, new: " ".repeat(new) });
         }
 
+        // `is_open` means that the end of the line is inside a scalar. Empty lines are handled below.
         if !line.is_open && !is_empty {
             let end = line.start + content.trim_end_matches([' ', '\t']).len();
             changes.push(Change { range: end..line.end, new: String::new() });
@@ -68,52 +71,57 @@ fn collapse_empty_lines(text: &str, lines: &[&DocumentLine], changes: &mut Vec<C
     }
 }
 
-/// Inserts a missing space after `#`. Consecutive comment lines are changed together or not at all,
-/// because they may be commented-out YAML.
-pub(super) fn hashes(
+/// Turns `#note` into `# note` on the given `lines`. `comments` has all comments of the document, sorted by position.
+///
+/// Consecutive comment lines are changed together or not at all, because they may be commented-out YAML.
+pub(super) fn add_space_after_hashes(
     text: &str,
     lines: &[&DocumentLine],
-    all: &[CommentRange],
+    comments: &[CommentRange],
     changes: &mut Vec<Change>,
 ) {
-    let of = |line: &DocumentLine| {
-        let from = all.partition_point(|it| (it.start as usize) < line.start);
-        all.get(from).filter(|it| it.start as usize <= line.end).map(|it| it.start as usize)
+    let comment_start = |line: &DocumentLine| {
+        let from = comments.partition_point(|it| (it.start as usize) < line.start);
+        comments.get(from).filter(|it| it.start as usize <= line.end).map(|it| it.start as usize)
     };
-    let is_tight = |at: usize| {
+    // Only a word needs the space. `#!` and a rule such as `#----` stay as they are.
+    let lacks_space = |at: usize| {
         let rest = text.get(at + 1..).unwrap_or_default();
         rest.starts_with(|c: char| c.is_alphanumeric())
     };
     let is_comment = |it: &DocumentLine| it.role == LineRole::Comment;
 
     for block in lines.chunk_by(|a, b| is_comment(a) && is_comment(b)) {
-        let places: Vec<usize> = block.iter().filter_map(|it| of(it)).collect();
-        if places.iter().all(|it| is_tight(*it)) {
+        let places: Vec<usize> = block.iter().filter_map(|it| comment_start(it)).collect();
+        if places.iter().all(|it| lacks_space(*it)) {
             let behind = places.iter().map(|it| it + 1);
             changes.extend(behind.map(|it| Change { range: it..it, new: " ".to_owned() }));
         }
     }
 }
 
-/// Makes the file end with exactly one line break.
-pub(super) fn end(
+/// Adds the edits that make the file end with exactly one line break, if the selected `lines` include its last one.
+/// `pieces` are the tokens of the file.
+pub(super) fn end_with_one_break(
     text: &str,
     pieces: &[YamlPiece],
     lines: &[&DocumentLine],
     changes: &mut Vec<Change>,
 ) {
     let Some(last) = lines.last().filter(|it| it.next == text.len()) else { return };
-    // After a block scalar, a new line break would become part of its value.
-    let content = pieces.iter().rfind(|it| it.is_written());
-    let is_text = |it: &YamlPiece| {
+    let last_token = pieces.iter().rfind(|it| it.is_written());
+    let is_block_scalar = |it: &YamlPiece| {
         matches!(it.kind, YamlPieceKind::Scalar(ScalarStyle::Literal | ScalarStyle::Folded))
     };
-    let ends_text = last.role == LineRole::Inner && content.is_some_and(is_text);
-    if last.end == last.next && !ends_text && last.role != LineRole::Blank {
+    // If the last line continues a `|` or `>` scalar, a new line break would become part of its value.
+    let ends_in_scalar = last.role == LineRole::Inner && last_token.is_some_and(is_block_scalar);
+    let lacks_break = last.end == last.next;
+    if lacks_break && !ends_in_scalar && last.role != LineRole::Blank {
         let new = if text.contains("\r\n") { "\r\n" } else { "\n" };
         changes.push(Change { range: text.len()..text.len(), new: new.to_owned() });
     }
 
+    // Remove all blank lines at the end. Other edits of them are dropped, because edits must not overlap.
     let blank = lines.iter().rev().take_while(|it| it.role == LineRole::Blank).last();
     if let Some(first) = blank {
         changes.retain(|it| it.range.start < first.start);

@@ -17,7 +17,10 @@ pub(in crate::yaml) fn anchor(cursor: &mut InputCursor) -> Result<(), GoYamlProb
     require(!name.is_empty() && is_complete, GoYamlProblem::NoAnchorName)
 }
 
-/// Reads `!<uri>`, `!handle!suffix`, `!suffix` or `!`.
+/// Reads a YAML tag: `!<uri>`, `!handle!suffix`, `!suffix` or `!`. Whitespace or the end of the input must follow.
+///
+/// The *handle*, such as the `!!` of `!!str`, stands for a prefix. `!<uri>` and a lone `!` are complete as they are, so
+/// their handle is empty.
 pub(in crate::yaml) fn tag<'t>(
     cursor: &mut InputCursor<'t>,
 ) -> Result<PieceDetail<'t>, GoYamlProblem> {

@@ -43,11 +43,17 @@ impl Outliner<'_> {
         }
     }
 
-    /// Reads a comment that closely follows `piece` on its line.
+    /// Reads the comment that follows the token `piece` on its line, with the spaces and tabs before it.
+    ///
+    /// Docker refuses a tab wherever a block could start, except before such a comment. The tokens that take no comment
+    /// here leave it to `skip_gap`, which applies that rule.
     #[inline]
     pub(super) fn trailing_comment(&mut self, piece: &YamlPiece) {
         let takes_comment = match piece.kind {
+            // Reading a plain scalar skips the whitespace after it. `is_fresh` means that this has reached a new line.
             YamlPieceKind::Scalar(ScalarStyle::Plain) => !self.is_fresh,
+            // Block scalars and directives have read their own comment. For `-`, `---` and `...`, Docker makes no
+            // exception.
             YamlPieceKind::Scalar(ScalarStyle::Literal | ScalarStyle::Folded)
             | YamlPieceKind::Dash
             | YamlPieceKind::Directive

@@ -142,19 +142,25 @@ impl<'t> Outliner<'t> {
         (pieces + marks).saturating_sub(behind.max(LAG))
     }
 
-    /// Returns the index of the outermost piece of `read` that a colon could still make a key. It is either in the
-    /// last phrase or in one that leads to an open bracket, like `&a` in `&a [b`.
+    /// Returns the index of the outermost token in `read` that a later colon could still turn into the start of a key.
+    /// Docker's parser waits at that token, which decides which of two nearby errors it reports.
+    ///
+    /// The key can be the tokens just before the `cursor`, or can include a bracket that is still open, like `&a` in
+    /// `&a [b`.
     fn outermost_awaited_key(&self, read: &[YamlPiece], cursor: InputPosition) -> Option<usize> {
         let awaited_before =
             |end| self.key_before(end, cursor).filter(|&key| is_awaited(&read[key..]));
         let mut outermost = awaited_before(read.len());
 
+        // Go from the innermost bracket outward. `read` may end before the latest one.
         let open_brackets = self.brackets.iter().rev().map(|&it| it as usize);
         for index in open_brackets.filter(|&it| it < read.len()) {
             let bracket = &read[index];
+            // A key must be short and on the line of its colon, and the remaining brackets are even further away.
             if !is_within_reach(bracket.start, cursor) {
                 break;
             }
+            // The key starts at the bracket itself, or at an anchor or tag before it.
             let key = if bracket.may_be_key { Some(index) } else { awaited_before(index) };
             outermost = key.or(outermost);
         }
@@ -249,16 +255,19 @@ impl<'t> Outliner<'t> {
     }
 }
 
-/// Whether Docker's grammar waits for a colon after `phrase`. It does not if the phrase starts with
-/// closed brackets in which no key may start, such as `{}`.
+/// Whether Docker's parser waits to see if a colon turns the tokens of `phrase` into a key. It does, unless they start
+/// with closed brackets that have no possible key directly inside, such as `{}`. This quirk decides which error Docker
+/// reports.
 fn is_awaited(phrase: &[YamlPiece]) -> bool {
     let mut depth = 0_usize;
+    // A key has fewer tokens than `SLACK`, so that bounds the search.
     for piece in phrase.iter().take(SLACK) {
         if depth == 1 && piece.may_be_key {
             return true;
         }
         match piece.kind {
             YamlPieceKind::OpenList | YamlPieceKind::OpenMap => depth += 1,
+            // The phrase doesn't start with a bracket.
             _ if depth == 0 => return true,
             YamlPieceKind::CloseList | YamlPieceKind::CloseMap if depth == 1 => return false,
             YamlPieceKind::CloseList | YamlPieceKind::CloseMap => depth -= 1,

@@ -80,19 +80,25 @@ impl Outliner<'_> {
         Ok(())
     }
 
-    /// Places a piece that can be part of a key, such as a scalar. Returns whether it opens a bracket.
+    /// Records the effect on the layout of a token that can be part of a key: a scalar, alias, anchor, tag or opening
+    /// bracket. A *phrase* is a run of such tokens, as in `&a name`.
+    ///
+    /// Returns whether it opens a bracket, after which a new key may start.
     #[inline]
     fn place_in_phrase(&mut self, piece: &mut YamlPiece) -> ParseResult<bool> {
         let index = self.outline.pieces.len();
+        // `is_fresh` means that an entry may start here, as at the start of a line, so this token begins a new phrase.
         if self.is_fresh {
             self.end_phrase()?;
             piece.may_be_key = true;
+            // A token in the column of its block's entries must be a key. The margin is one column further right.
             let is_aligned_with_block =
                 self.brackets.is_empty() && piece.start.column as usize + 1 == self.margin();
             if is_aligned_with_block {
                 self.owes_colon = Some(index);
             }
         }
+        // Count toward the limit on nodes. An anchor or a tag is no node of its own.
         self.values +=
             usize::from(!matches!(piece.kind, YamlPieceKind::Anchor | YamlPieceKind::Tag));
 
@@ -148,7 +154,10 @@ impl Outliner<'_> {
         InputPosition::default()
     }
 
-    /// Marks the key of `colon`. Returns whether there is one.
+    /// Finds the token at which the key before `colon` starts, and marks it as a key, and as the start of a mapping if
+    /// it is indented further. YAML shows that something is a key only at its colon.
+    ///
+    /// Returns `false` if the colon has no key, and fails if an earlier token then still lacks its colon.
     #[inline]
     fn mark_key(&mut self, colon: &mut YamlPiece) -> ParseResult<bool> {
         let Some(index) = self.key_before(self.outline.pieces.len(), colon.start) else {
@@ -157,7 +166,8 @@ impl Outliner<'_> {
 
         let start = self.outline.pieces[index].start;
         if self.is_missed(index) {
-            // Docker takes the pieces for a value, and finds an empty key before the colon.
+            // Docker's parser doesn't wait for a colon after brackets such as `{}`, and has already taken them for a
+            // value. It then finds an empty key before the colon, which a `?` without text imitates.
             self.outline.pieces.push(YamlPiece::new(YamlPieceKind::Question, start));
             colon.opens_block = self.open_block(start)?;
         } else {
@@ -168,6 +178,7 @@ impl Outliner<'_> {
             self.marks += 1;
         }
 
+        // `owes_colon` is a token that must be a key, and causes an error unless its colon clears it.
         self.owes_colon.take_if(|it| *it == index);
         Ok(true)
     }

@@ -31,10 +31,14 @@ pub(super) struct YamlOutline<'t> {
 }
 
 impl<'t> YamlOutline<'t> {
-    /// Outlines `extent` of `text`. With `is_json`, it accepts JSON's surrogate pairs.
+    /// Splits the `extent` of `text` into YAML tokens, or *pieces*, and marks where blocks and keys start. With
+    /// `is_json`, it accepts JSON's surrogate pairs.
     pub(super) fn of(text: &'t str, extent: OutlineExtent, is_json: bool) -> Self {
         let unreadable = first_unreadable(text);
+        // The capacity is only an estimate, of one token for six bytes.
         let pieces = Vec::with_capacity((text.len() / 6).min(MANY_PIECES) + 4);
+        // go-yaml decodes its input in blocks of 512 bytes, and rejects a whole block if it has a control character.
+        // The cursor therefore ends before that block.
         let cursor = InputCursor::new(text, unreadable.map_or(text.len(), |(block, _)| block));
 
         let outliner = Outliner {

@@ -76,13 +76,15 @@ impl<'t> LostLines<'t> {
         self.lines[self.lines.len() - 1].end
     }
 
-    /// Returns the repair that indents the lines. `rival` is what else the first one might be.
+    /// Returns the repair that indents these lines back into the `|` or `>` block above them, whose text is at the
+    /// column `self.width`. `rival` says what else the first line might be, such as a list item without its dash.
     pub(super) fn repair(&self, rival: Rival) -> RepairCandidate {
         let first = self.first();
         let spaces = " ".repeat(self.width - first.indent());
         let edits = self.lines.iter().map(|it| RepairEdit::insert(it.start, &spaces)).collect();
 
-        // A line in between that is deep enough might be right as it is.
+        // The repair is certain only if the first line has no other explanation and doesn't look like a key or an item,
+        // and every line is indented too little. One that is deep enough might be right as it is.
         let are_all_lost = self.lines.iter().all(|it| it.indent() < self.width);
         let stray = StrayText {
             start: first.content(),
@@ -117,16 +119,19 @@ struct TextBlock<'t> {
 }
 
 impl<'t> TextBlock<'t> {
-    /// Returns the block that ends directly above a line. A block can contain YAML, so the outermost one counts.
+    /// Returns the `|` or `>` block that ends directly above `line`. Its text can itself be YAML with such blocks, so
+    /// the outermost one counts.
     fn above(line: RecoveryLine<'t>) -> Option<Self> {
         let mut start = None;
         let mut passed = Vec::new();
         let mut least_indent = usize::MAX;
         for above in line.above().take(MAX_LINES) {
+            // A header such as `command: |` only counts if all lines passed so far are indented more than its key.
             if let Some(parent) = parent_of_text(above).filter(|it| *it < least_indent) {
                 start = Some((parent, passed.len()));
             }
             least_indent = least_indent.min(above.indent());
+            // This is a sibling or parent of `line`, so any block further up has ended before it.
             if least_indent <= line.indent() {
                 break;
             }
@@ -134,6 +139,7 @@ impl<'t> TextBlock<'t> {
         }
 
         let (parent, length) = start?;
+        // Keep only the lines below the header.
         passed.truncate(length);
         Some(Self { parent, body: passed })
     }

@@ -169,8 +169,8 @@ fn tabs(text: &str, at: usize) -> Vec<RepairCandidate> {
     widths.map(|width| replace_tabs(text, at, width)).collect()
 }
 
-/// Returns the tab width that fits a line between its neighbors. A smaller one often parses too, but would turn
-/// `image` into a service.
+/// Guesses how many spaces each tab in the indentation of `line` stands for, from the lines around it. A smaller width
+/// often parses too, but would turn a key such as `image` into a service.
 fn likely_tab_width(line: &RecoveryLine) -> Option<usize> {
     /// Limits the size of the repaired text.
     const MAX_WIDTH: usize = 16;
@@ -180,10 +180,13 @@ fn likely_tab_width(line: &RecoveryLine) -> Option<usize> {
     let is_item = |it: &RecoveryLine| it.text().trim_start().starts_with('-');
 
     let above = || line.above().take(MAX_PARENT_DISTANCE);
+    // The smallest indentation above is the file's width of one level.
     let step = above().map(|it| it.indent()).filter(|it| *it > 0).min().unwrap_or(2);
     let previous = above().next()?;
     let first_child = line.below().next().filter(|it| opens_block(line) && tabs_in(it) == 0);
 
+    // The line belongs one level inside a `key:` right above it, or one level outside its own first child, or else
+    // level with the nearest line of its kind, list item or not.
     let indent = if opens_block(&previous) {
         previous.indent() + step
     } else if let Some(child) = first_child {
@@ -237,18 +240,22 @@ impl<'t> Suspects<'t> {
         found
     }
 
-    /// Returns repairs that drop single lines or runs of lines.
+    /// Returns repairs that get past a syntax error by blanking lines: each suspected line alone, and two runs of lines
+    /// around the one that fails.
     fn dropped_lines(&self) -> Vec<RepairCandidate> {
         let line = self.line;
         let mut found: Vec<RepairCandidate> = self
             .all()
             .map(|it| RepairCandidate::blank_line(it, SyntaxErrorCause::Unknown))
             .collect();
+        // The line has no valid parent, as below `image: nginx` or as a key among list items. Drop it with the rest of
+        // its block.
         if is_orphan(&line) {
             let siblings = std::iter::once(line).chain(line.below());
             found.push(blank_lines(siblings.take_while(|it| it.indent() >= line.indent())));
         }
 
+        // If the line is indented less than the lines above it but more than their parent, those may be the wrong ones.
         let deeper: Vec<RecoveryLine> =
             line.above().take_while(|it| it.indent() > line.indent()).collect();
         let parent = deeper.last().and_then(|it| it.above().next());

@@ -45,8 +45,11 @@ impl<'s> SlipSearch<'s> {
         Self { schema, effort: BUDGET }
     }
 
-    /// Returns the one of `slips` that explains a syntax error, if it does that better than the `others`, which are
-    /// repairs such as moving a line. Returns `None` if the budget does not suffice to compare them all.
+    /// Returns the one of `slips` that best explains the syntax error `failure`. A *slip* is a missing or wrong dash,
+    /// colon or space. Each repair is judged by how far the text then parses, and how well it fits the schema.
+    ///
+    /// Returns `None` if none works, if one of the `others` that reindents or quotes is as good, or if the budget for
+    /// parsing (`effort`) doesn't suffice to compare them all.
     pub(super) fn repair_at_failure(
         &mut self,
         text: &str,
@@ -60,6 +63,7 @@ impl<'s> SlipSearch<'s> {
         let rivals: Vec<_> = others.iter().filter(|it| is_rival(it.cause)).collect();
         let edits =
             slips.iter().flat_map(|it| &it.edits).chain(rivals.iter().flat_map(|it| &it.edits));
+        // Parse only the lines around the edits.
         let window = LineWindow::around(text, failure, edits);
 
         let mut working = Vec::new();
@@ -73,6 +77,8 @@ impl<'s> SlipSearch<'s> {
 
         for rival in rivals {
             let other = self.outcome_in(&window, &rival.edits)?;
+            // A lower rank is better. The odds, which come from the look of the line, break ties, and a rival gets the
+            // worst.
             if other.rank(Odds::Low) <= outcome.rank(best.odds) {
                 return None;
             }
@@ -80,7 +86,11 @@ impl<'s> SlipSearch<'s> {
         Some(best)
     }
 
-    /// Says what else the schema allows a `line` to be that might belong to the block of text above it.
+    /// Finds another explanation for a `line` that might belong to the `|` or `>` block above it: a *slip*, such as a
+    /// missing dash or colon, whose repair parses and fits the schema.
+    ///
+    /// Returns `Rival::Key` if the line is plainly a key, `Rival::Slip` if both readings are possible, and
+    /// `Rival::None` if no slip fits. Returns `None` if the budget for parsing is used up.
     pub(super) fn rival_of_text(
         &mut self,
         text: &str,
@@ -100,9 +110,13 @@ impl<'s> SlipSearch<'s> {
         let Some((best, _)) = best_of(valid) else { return Some(Rival::None) };
 
         let written = text.get(best.slip.start..best.slip.end)?;
+        // `user root` looks like a key with its value, whereas `user add bob` and `user -x` look like shell commands.
         let has_plain_value = written.split_whitespace().count() <= 2 && !written.contains(" -");
         let is_key = match best.slip.kind {
+            // Almost any line of a script is also a valid list item.
             SlipKind::NoDash | SlipKind::NoSpaceAfterDash => false,
+            // A lone word such as `ports` is a key if entries are nested under it. The odds are high if it has nested
+            // lines.
             SlipKind::NoColonAtEnd => {
                 best.odds == Odds::High && line.below().next().is_some_and(is_entry)
             }
@@ -150,7 +164,8 @@ impl<'s> SlipSearch<'s> {
         })
     }
 
-    /// Parses and validates `text` with some edits. Returns `None` if the budget is used up.
+    /// Tries a repair: applies `edits` to a copy of `text`, and returns how far that parses, and which ranges violate
+    /// the schema or repeat a key. The offsets refer to `text`. Returns `None` if the budget for parsing is used up.
     fn outcome(&mut self, text: &str, edits: &[RepairEdit]) -> Option<Outcome> {
         self.spend(text.len())?;
         let mut patch = PatchedText::new(text);

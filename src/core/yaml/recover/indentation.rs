@@ -47,21 +47,26 @@ enum Value {
 }
 
 impl<'t> Row<'t> {
+    /// Reads the shape of a line such as `- name: web` from its text alone, because the file doesn't parse: the width
+    /// of its list dash, its key, and which kind of value follows. A trailing comment is ignored.
     fn of(line: RecoveryLine<'t>) -> Self {
         let text = line.text().trim();
         let text = text.split(" #").next().unwrap_or(text).trim_end();
         let item = text.strip_prefix("- ").or((text == "-").then_some("")).map(str::trim_start);
         let rest = item.unwrap_or(text);
         let entry = rest.split_once(": ").or_else(|| Some((rest.strip_suffix(':')?, "")));
+        // Several words before a colon, as in `echo done: ok`, are taken for text and not for a key.
         let entry = entry.filter(|(key, _)| !key.contains(' '));
 
         let mut words = entry.map_or(rest, |(_, value)| value).split_whitespace();
+        // An anchor or a tag, as in `web: &defaults`, is not the value.
         let value = match words.find(|it| !it.starts_with(['&', '!'])) {
             None => Value::Absent,
             Some(word) if word.starts_with(['|', '>']) => Value::Text,
             Some(_) => Value::Present,
         };
 
+        // The width includes the spaces after the dash. A lone `-` counts as `- `.
         let dash = item.map_or(0, |it| (text.len() - it.len()).max("- ".len()));
         Self { line, indent: line.indent(), dash, key: entry.map(|(key, _)| key), value }
     }
@@ -153,8 +158,11 @@ pub(super) fn moves(failed: &RecoveryLine) -> Vec<RepairCandidate> {
     ranked.iter().take(MAX_MOVES).map(|(_, shift)| shift.candidate(&rows)).collect()
 }
 
-/// Returns the moves that make the rows more regular. A move of only the failed row, which has the
-/// index `at`, just must not make them worse.
+/// Returns the ways to reindent some of the `rows` that might repair a syntax error at the row `at`, each with a rank
+/// that says how likely it is.
+///
+/// A move must make the indentation more regular. If it moves only the row that failed, it is enough that it doesn't
+/// make it worse.
 fn helpful_moves(rows: &[Row], at: usize) -> Vec<(Rank, Move)> {
     let step = step(rows);
     let before = irregularity(rows, step);
@@ -238,13 +246,15 @@ fn step(rows: &[Row]) -> usize {
     gaps.chunk_by(PartialEq::eq).max_by_key(rank).map_or(USUAL_STEP, |it| it[0])
 }
 
-/// Returns a measure of how much the rows differ from YAML that is indented by `step` spaces for each level.
+/// Returns a penalty for how much the lines, or `rows`, differ from YAML that is indented by `step` spaces for each
+/// level. The repair of an indentation error with the lowest penalty is the most likely.
 fn irregularity(rows: &[Row], step: usize) -> usize {
     // The rows whose blocks are open, each with its first child.
     let mut open: Vec<(&Row, Option<&Row>)> = Vec::new();
     let mut sum = 0;
     for row in rows {
         while let Some((closed, child)) = open.pop_if(|(parent, _)| !parent.contains(row)) {
+            // A line such as `ports:` or `command: |` with nothing below it costs one point.
             sum += usize::from(closed.value != Value::Present && child.is_none());
         }
         if let Some((parent, first)) = open.last_mut() {
@@ -256,18 +266,24 @@ fn irregularity(rows: &[Row], step: usize) -> usize {
     sum
 }
 
-/// Returns how badly a row fits below its parent and the `first` child of that. An error weighs more than a style.
+/// Returns a penalty for how badly a line fits below its `parent`, whose `first` child sets the indentation of the
+/// others. `step` is the usual width of a level. Invalid YAML costs more than an unusual style.
 fn misfit(row: &Row, parent: &Row, first: &Row, step: usize) -> usize {
     const STYLE: usize = 2;
     const ERROR: usize = 3;
+    // A further key of the mapping in `- name: web` is aligned with `name`.
     let continues_item = parent.is_item() && parent.key.is_some() && row.indent == parent.column();
     match parent.value {
         _ if continues_item => 0,
+        // No key or item can be nested under `image: nginx`.
         Value::Present => ERROR,
+        // The first line of a `|` block sets its indentation. A key in the text is valid, but slightly suspicious.
         Value::Text if row.indent < first.indent => ERROR,
         Value::Text => usize::from(row.key.is_some()),
+        // Siblings must be aligned, and be all items or all keys.
         Value::Absent if row.indent != first.indent || row.is_item() != first.is_item() => ERROR,
         Value::Absent if row.indent == parent.column() + step => 0,
+        // A list may have the indentation of its key.
         Value::Absent if row.is_item() && row.indent == parent.column() => 0,
         Value::Absent => STYLE,
     }

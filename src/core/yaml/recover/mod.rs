@@ -146,11 +146,15 @@ impl<'s> SyntaxRecovery<'s> {
         }
     }
 
-    /// Adds a fault for `failure`, and notes its place in the original input as changed.
+    /// Records the syntax error `failure`, with the cause and the fix that its `repair` suggests. Also adds its lines
+    /// to `changed`, because the tree has only a guess for them.
+    ///
+    /// The error was found in the patched text, so its offsets are mapped back to the user's file.
     fn record_failure(&mut self, failure: &GoYamlError, repair: Option<&RepairCandidate>) {
         let patch = &self.patch;
         let cause = repair.map_or(SyntaxErrorCause::Unknown, |it| it.cause);
 
+        // With an unclosed quote, parsing can fail far below the line that has the mistake.
         let place = match cause {
             SyntaxErrorCause::OpenQuote(start) => RecoveryLine::at(&patch.text, start).start,
             _ => failure.place(),
@@ -165,6 +169,7 @@ impl<'s> SyntaxRecovery<'s> {
         }
 
         self.changed.push(place..place);
+        // These causes name a line of their own, which can differ from the one where parsing failed.
         if let SyntaxErrorCause::Indentation { start, .. }
         | SyntaxErrorCause::StrayText(StrayText { start, .. })
         | SyntaxErrorCause::Slip(Slip { start, .. }) = cause
@@ -187,8 +192,9 @@ impl<'s> SyntaxRecovery<'s> {
 }
 
 impl SyntaxRecovery<'_> {
-    /// Returns the sorted lines of the original input that were changed or dropped. This includes
-    /// everything after an unrepaired failure.
+    /// Returns the byte ranges of the lines of `text` for which the tree has only a guess: those that error recovery
+    /// changed or dropped, and everything after an error that remains in `end`. The ranges are sorted, and merged where
+    /// they overlap.
     pub(super) fn guessed(&self, text: &str, end: &ParseEnd) -> Vec<Range<usize>> {
         let unread = end.failure.iter().map(|it| self.patch.original(it.place())..text.len());
         let lines = |it: Range<usize>| {
@@ -265,7 +271,10 @@ fn original_fault(
     RecoveredError { failure, cause, edits: Vec::new() }
 }
 
-/// Returns the slip at the start of the value in these bytes of `text`, with the edits that correct it.
+/// Looks for a *slip*, such as a missing colon or dash, that is valid YAML but gives a string where `schema` expects a
+/// mapping or a list. An example is `replicas 2` alone below `deploy:`.
+///
+/// `value` is the byte range of that string in `text`. Returns the slip with the edits that correct it.
 pub(super) fn slip_in_value(
     text: &str,
     value: Range<usize>,
@@ -273,10 +282,13 @@ pub(super) fn slip_in_value(
 ) -> Option<(Slip, InputEdits)> {
     let before = text.get(..value.start)?.trim_end_matches(' ');
     let starts_line = before.is_empty() || before.ends_with(['\n', '\r']);
+    // A value on the line of its key was not meant as a nested entry. The size is limited because each possible repair
+    // parses the value again.
     if !starts_line || value.len() > MAX_SEARCHED_VALUE {
         return None;
     }
 
+    // The search sees only the value with its indentation, so its offsets are shifted back afterwards.
     let offset = before.len();
     let repair = SlipSearch::new(schema).repair_of_value(text.get(offset..value.end)?)?;
     let slip =
@@ -348,7 +360,10 @@ fn best_repair(
         .or_else(|| furthest(try_all(candidates.drastic), here))
 }
 
-/// Returns the repair that indents the lines at a `failure` into the block of text above them, if they might belong to it.
+/// Returns the repair for a syntax error that comes from lines of a `|` or `>` block that are indented too little.
+/// Returns `None` if there are no such lines, or if indenting them doesn't get the parser past them and the `failure`.
+///
+/// `effort` is the number of bytes that may still be parsed to try repairs.
 fn return_to_block(
     text: &str,
     failure: &GoYamlError,
@@ -356,6 +371,8 @@ fn return_to_block(
     slip_search: Option<&mut SlipSearch>,
 ) -> Option<RepairCandidate> {
     let lost = LostLines::near(RecoveryLine::at(text, failure.place()).or_above())?;
+    // Ask the schema what else the first line could be. If it is plainly a mistyped key, such as `image:nginx`, it is
+    // no part of the text.
     let rival = slip_search.and_then(|it| it.rival_of_text(text, failure, lost.first()));
     if rival == Some(Rival::Key) {
         return None;

@@ -106,12 +106,14 @@ impl Unclosed {
         }
     }
 
-    /// Returns the edit that closes them all, or `None` if nothing is open.
+    /// Returns the edit that closes the quote and the brackets that a line leaves open, as in `command: ["a", "b`.
+    /// Returns `None` if nothing is open.
     fn closing_edit(&self, text: &str) -> Option<RepairEdit> {
         let Some((quote, start)) = self.quote else {
             return (!self.brackets.is_empty())
                 .then(|| RepairEdit::insert(self.end, &self.brackets));
         };
+        // The open quote has taken in any comment of the line, so close it before that.
         let rest = text.get(start..self.end)?;
         let comment =
             rest.match_indices('#').map(|(at, _)| at).find(|at| rest[..*at].ends_with([' ', '\t']));
@@ -122,8 +124,8 @@ impl Unclosed {
             Some(inside) => (start + inside.trim_end().len(), quote.to_string()),
             None => (start + value.len(), format!("{quote}{}", self.brackets)),
         };
-        // The `#` of `"Issue #5` can be a comment or a part of the value. This repair drops it, and so is not offered as
-        // a fix.
+        // The `#` of `"Issue #5` can start a comment or be part of the value. Drop it with the rest of the line: a
+        // repair that removes text lets parsing continue, but is never offered as a fix.
         if comment.is_some_and(|at| rest[at + 1..].starts_with(char::is_alphanumeric)) {
             return Some(RepairEdit::replace(end, self.end, &format!("{quote}{}", self.brackets)));
         }
@@ -245,16 +247,17 @@ pub(super) fn quote_value(line: &RecoveryLine) -> Option<RepairCandidate> {
     quotable.then(|| RepairCandidate::quoted(start, start + value.len()))
 }
 
-/// Adds a colon to a lone word that has nested lines. If a sibling key follows instead, drops the
-/// word.
+/// Proposes a repair for a line with a single word, such as `ports`, that is probably a key without its colon. If lines
+/// are nested under it, the repair adds the colon. Otherwise, it blanks the word so that parsing can continue.
 pub(super) fn add_colon(line: &RecoveryLine) -> Option<RepairCandidate> {
     let word = line.text().trim();
     let start = line.content();
     let end = line.content_end();
     let edit = match line.below().next() {
-        // The value of a key is never at the start of a line.
+        // The word ends the file. Without indentation, it can't be the value of a key above it.
         None if line.indent() == 0 => RepairEdit::blank(start, end),
         Some(below) if below.indent() > line.indent() => RepairEdit::insert(end, ":"),
+        // A sibling key follows, so the word stands among keys.
         Some(below) if below.indent() == line.indent() && below.text().contains(':') => {
             RepairEdit::blank(start, end)
         }

@@ -86,13 +86,15 @@ impl SlipRepair {
         SlipKind::ALL.into_iter().filter_map(move |kind| Self::new(kind, line))
     }
 
-    /// Returns the repair of this kind, if it suits the look of a line. It includes the lines below that have the
-    /// same slip, as after pasting an env file.
+    /// Returns the repair for one kind of *slip*, which is a missing or wrong dash, colon or space, or `None` if `line`
+    /// doesn't look as if it had that. The repair includes the lines below that have the same slip, as after pasting an
+    /// env file.
     pub(super) fn new(kind: SlipKind, line: RecoveryLine) -> Option<Self> {
         let first = TypedLine::of(line);
         let mut edits = first.edits(kind)?;
 
         let below = line.below().take(MAX_LINES - 1).map(TypedLine::of);
+        // Only aligned lines that are *bare*, with neither a dash nor a key, are repaired together.
         let repeats = below
             .take_while(|it| first.is_bare() && it.is_bare() && it.line.indent() == line.indent())
             .map_while(|it| it.edits(kind));
@@ -170,7 +172,8 @@ impl<'t> TypedLine<'t> {
         Some(&entry[length..])
     }
 
-    /// Returns the edits that correct a slip of this kind, or `None` if the line cannot have it.
+    /// Returns the edits that correct this `kind` of typing mistake, or `None` if the line can't have it. `after_key`
+    /// gives the rest of the line after its first word.
     fn edits(&self, kind: SlipKind) -> Option<Vec<RepairEdit>> {
         let insert = |at: usize, with: &str| vec![RepairEdit::insert(at, with)];
         let key_end = |rest: &str| self.end() - rest.len();
@@ -181,6 +184,7 @@ impl<'t> TypedLine<'t> {
                 self.may_have_tight_dash().then(|| insert(self.start + 1, " "))
             }
             SlipKind::NoColonAtEnd => {
+                // `- web` is a complete list item.
                 let is_alone = self.after_key()?.is_empty() && !self.line.is_item();
                 is_alone.then(|| insert(self.end(), ":"))
             }
@@ -193,6 +197,7 @@ impl<'t> TypedLine<'t> {
             }
             SlipKind::NoSpaceAfterColon => {
                 let value = self.after_key()?.strip_prefix(':')?;
+                // `replicas:2` lacks a space, whereas the colons of `a::b` and `http://host` don't end a key.
                 let is_tight = !value.is_empty() && !value.starts_with([' ', '\t', ':']);
                 let is_url = value.starts_with("//");
                 (is_tight && !is_url).then(|| insert(key_end(value), " "))
@@ -201,25 +206,33 @@ impl<'t> TypedLine<'t> {
         }
     }
 
-    /// Turns `MODE=live` into `MODE: live`. A value that cannot follow a colon as it is, such as `#336699`, gets quotes.
+    /// Returns the edits that turn `MODE=live` into `MODE: live`, with quotes if the value needs them. Returns `None`
+    /// if the line doesn't have that form.
     fn replace_equals(&self) -> Option<Vec<RepairEdit>> {
+        // `- MODE=live` is a valid list item.
         let rest = self.after_key().filter(|_| !self.line.is_item())?;
         let value = rest.trim_start().strip_prefix('=')?.trim_start();
+        // `node.role == manager` is a constraint.
         if value.starts_with('=') {
             return None;
         }
 
         let (start, end) = (self.end() - rest.len(), self.end() - value.len());
+        // YAML reads `#336699` as a comment and `*.log` as an alias. An anchor or a tag before a value, as in `&a web`,
+        // is probably meant as such.
         let is_anchor_or_tag = value.starts_with(['&', '!']) && value.contains(' ');
+        let starts_with_syntax =
+            value.starts_with(['#', '*', '@', '%', '`', '&', '!']) && !is_anchor_or_tag;
+        // A list, a mapping, an empty `|` block or a null is valid YAML, but variables and labels must stay strings.
         let is_other_type = value.starts_with(['[', '{'])
             || (value.starts_with(['|', '>']) && !self.has_children())
             || ["~", "null", "Null", "NULL"].contains(&value);
-        let needs_quotes = (value.starts_with(['#', '*', '@', '%', '`', '&', '!'])
-            && !is_anchor_or_tag)
-            || (is_other_type && self.is_under(&["environment", "labels"]));
+        let needs_quotes =
+            starts_with_syntax || (is_other_type && self.is_under(&["environment", "labels"]));
         if needs_quotes {
             let quoted =
                 vec![RepairEdit::replace(start, end, ": '"), RepairEdit::insert(self.end(), "'")];
+            // A single quote in the value would need an escape.
             return (!value.contains('\'')).then_some(quoted);
         }
         // `DEBUG=` is an empty string, whereas `DEBUG:` takes its value from the shell.
@@ -227,7 +240,8 @@ impl<'t> TypedLine<'t> {
         Some(vec![RepairEdit::replace(start, end, colon)])
     }
 
-    /// Whether the whole text can be a list item. One that starts with dashes must then be an option.
+    /// Whether the line can be a list item that lacks its `- `. If it starts with dashes, they must look like those of
+    /// a command's option, and not like a list dash that lacks its space.
     fn may_lack_dash(&self) -> bool {
         // These start the lines of templates and of merge conflicts.
         if self.line.is_item() || self.text.starts_with(['{', '%', '<', '>', '=']) {
@@ -235,11 +249,13 @@ impl<'t> TypedLine<'t> {
         }
         match leading_dashes(self.text) {
             0 => !self.text.is_empty(),
+            // `-c` is an option. `-jar` can be one next to similar options, or within a `command`.
             1 => {
                 is_letter_option(self.text)
                     || self.has_neighbor_with_dashes(1)
                     || self.is_argument()
             }
+            // `--debug` is an option, unless its list writes them as `-debug`. `--c` is more likely `- -c`.
             2 => !is_letter_option(self.text) && !self.is_among_short_options(),
             _ => false,
         }

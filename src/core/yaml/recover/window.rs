@@ -32,8 +32,11 @@ pub(super) struct LineWindow<'t> {
 }
 
 impl<'t> LineWindow<'t> {
-    /// Returns the blocks that contain the failure and all edits. Falls back to the whole input if
-    /// those blocks alone do not reproduce the failure.
+    /// Returns the part of `text` on which repairs of the syntax error `failure` are tried, to avoid parsing a large
+    /// file for each one. It has the indented blocks that contain the failure and all `edits`, below the keys that
+    /// enclose them.
+    ///
+    /// Falls back to the whole input if that part alone doesn't fail in the same way.
     pub(super) fn around<'e>(
         text: &'t str,
         failure: &GoYamlError,
@@ -48,6 +51,7 @@ impl<'t> LineWindow<'t> {
                     && window.original(other.at.at as usize) == failure.at.at as usize
             })
         };
+        // Start at the name of the service, or at a deeper line if that makes the part too large.
         blocks(text, &edited, SERVICE_INDENT)
             .or_else(|| blocks(text, &edited, usize::MAX))
             .map(|lines| Self::with_heading(text, lines))
@@ -89,8 +93,8 @@ impl<'t> LineWindow<'t> {
     }
 }
 
-/// Returns the whole blocks around the `edited` bytes, or `None` if they are too large. Their first line is indented
-/// by at most `max_indent`.
+/// Returns the byte range of the lines around the `edited` bytes that must be parsed to test a repair, or `None` if it
+/// exceeds `MAX_PART`. It starts and ends between YAML entries, and its first line is indented by at most `max_indent`.
 fn blocks(text: &str, edited: &Range<usize>, max_indent: usize) -> Option<Range<usize>> {
     let top = RecoveryLine::at(text, edited.start);
     let bottom = RecoveryLine::at(text, edited.end);

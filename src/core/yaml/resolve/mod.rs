@@ -40,7 +40,10 @@ pub(super) fn tagged(tag: &str, text: &str) -> Result<Value, &'static str> {
     }
 }
 
-/// Returns the tag and value of a scalar, or `None` if it is a string.
+/// Returns the tag and value that go-yaml gives the scalar `text`, such as `!!int` for `80`, or `None` if it is a
+/// string. The first character decides which types are possible.
+///
+/// `tag` is the scalar's explicit tag, or empty. Any other than `!!timestamp` keeps a date from being read as one.
 fn typed(tag: &str, text: &str) -> Option<(&'static str, Value)> {
     match text.bytes().next() {
         None | Some(b'~' | b'n' | b'N') => {
@@ -53,6 +56,7 @@ fn typed(tag: &str, text: &str) -> Option<(&'static str, Value)> {
             matches!(text, "false" | "False" | "FALSE").then_some((BOOL, Value::Bool(false)))
         }
         Some(b'.') => {
+            // The special floats are `.inf` and `.nan`.
             let float = special(text).or_else(|| number::point_float(text))?;
             Some((FLOAT, Value::Float(float)))
         }

@@ -2,7 +2,8 @@
 
 use crate::yaml::node::Value;
 
-/// Parses a scalar that starts with a digit or a sign.
+/// Parses a YAML scalar that starts with a digit or a sign as an integer or a float, as go-yaml does. Underscores are
+/// ignored, as in `1_000`. Returns `None` if it is no number.
 pub(super) fn parse(text: &str) -> Option<Value> {
     // Quickly reject strings with a character that no number contains.
     let number = |byte: u8| byte.is_ascii_hexdigit() || b"+-._xXoO".contains(&byte);
@@ -17,7 +18,7 @@ pub(super) fn parse(text: &str) -> Option<Value> {
     } else {
         text
     };
-    integer(plain).or_else(|| float(plain)).or_else(|| signed_prefix(plain))
+    integer(plain).or_else(|| float(plain)).or_else(|| integer_with_sign_after_prefix(plain))
 }
 
 /// Parses decimal, `0x`, `0b` and `0o` integers, and octal ones with a leading zero.
@@ -53,7 +54,7 @@ fn magnitude(digits: &str, radix: u32) -> Option<u64> {
 }
 
 /// go-yaml also accepts a sign after the `0b` or `0o` prefix.
-fn signed_prefix(text: &str) -> Option<Value> {
+fn integer_with_sign_after_prefix(text: &str) -> Option<Value> {
     let (rest, radix) = match text.get(..2)? {
         "0b" => (&text[2..], 2),
         "0o" => (&text[2..], 8),
@@ -62,7 +63,8 @@ fn signed_prefix(text: &str) -> Option<Value> {
     i64::from_str_radix(rest, radix).ok().map(Value::Int)
 }
 
-/// `[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?`
+/// Parses a decimal float such as `1.5e3`, if it is finite and matches go-yaml's pattern:
+/// `[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?`.
 fn float(text: &str) -> Option<Value> {
     let unsigned = text.strip_prefix(['-', '+']).unwrap_or(text);
     let (mantissa, exponent) = match unsigned.split_once(['e', 'E']) {
@@ -86,9 +88,11 @@ fn float(text: &str) -> Option<Value> {
     finite(text).map(Value::Float)
 }
 
-/// Parses a float that starts with a dot. Single underscores between digits are ignored.
+/// Parses a YAML float that starts with a dot, such as `.5`. As in go-yaml, an underscore is allowed only between two
+/// digits: `.1_5` is a number, and `._5` is not.
 pub(super) fn point_float(text: &str) -> Option<f64> {
     let mut before = b'.';
+    // The added `!` stands for the end of the text, so that a trailing underscore is refused too.
     for byte in text.bytes().chain(*b"!") {
         let fits = match byte {
             b'_' => before.is_ascii_digit(),

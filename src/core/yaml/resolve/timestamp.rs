@@ -73,6 +73,7 @@ impl Reader<'_> {
 }
 
 impl Parts {
+    /// Reads the time of day in a YAML timestamp, such as `10:30:00.5`. Returns `None` if it is invalid.
     fn read_clock(&mut self, reader: &mut Reader) -> Option<()> {
         self.hour = reader.number(0, 23)?;
         reader.sign(b':')?;
@@ -86,6 +87,7 @@ impl Parts {
         {
             let digits = &reader.rest[1..];
             let width = digits.iter().take_while(|it| it.is_ascii_digit()).count();
+            // Pad or cut the fraction to nine digits, which gives nanoseconds.
             let nine = digits[..width].iter().copied().chain([b'0'; 9]).take(9);
             self.nanoseconds = nine.fold(0, |sum, digit| sum * 10 + u32::from(digit - b'0'));
             reader.rest = &digits[width..];
@@ -93,6 +95,8 @@ impl Parts {
         Some(())
     }
 
+    /// Reads the time zone at the end of a YAML timestamp, `Z` or `±hh:mm`, as an offset in minutes. Returns `None` if
+    /// it is invalid.
     fn read_zone(&mut self, reader: &mut Reader) -> Option<()> {
         if reader.sign(b'Z').is_some() {
             return Some(());
@@ -105,6 +109,7 @@ impl Parts {
         let two = |high: u8, low: u8| i32::from(high - b'0') * 10 + i32::from(low - b'0');
         let hours = two(h1, h2);
         let minutes = two(m1, m2);
+        // Go accepts offsets of exactly 24 hours and of 60 minutes.
         if hours > 24 || minutes > 60 {
             return None;
         }
@@ -113,6 +118,7 @@ impl Parts {
         Some(())
     }
 
+    /// Formats the time in the two ways in which Docker shows it: as Go's `time.Time.String` does, and as RFC 3339.
     fn print(&self) -> Timestamp {
         let date = format!("{:04}-{:02}-{:02}", self.year, self.month, self.day);
         let mut clock = format!("{:02}:{:02}:{:02}", self.hour, self.minute, self.second);
@@ -130,6 +136,7 @@ impl Parts {
             return Timestamp { go, rfc3339: format!("{date}T{clock}Z") };
         }
         Timestamp {
+            // Go prints the offset and the name of the zone. A zone without a name repeats its offset.
             go: format!("{date} {clock} {zone} {zone}"),
             rfc3339: format!("{date}T{clock}{sign}{hours:02}:{minutes:02}"),
         }

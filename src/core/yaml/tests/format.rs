@@ -104,7 +104,8 @@ fn files() -> Vec<PathBuf> {
     found
 }
 
-/// The formatter must be correct without the final check that discards unsafe changes.
+/// Formats every valid YAML fixture. `layout` returns the edits even if they change the meaning, whereas `format` would
+/// discard them and hide the bug.
 #[test]
 fn formatting_preserves_meaning_and_is_idempotent() {
     let mut count = 0;
@@ -113,6 +114,7 @@ fn formatting_preserves_meaning_and_is_idempotent() {
         if !read(&text).errors.is_empty() {
             continue;
         }
+        // Format the whole file, a selection in its middle, and only its first line.
         let parts = [0..text.len(), text.len() / 3..text.len() / 2, 0..1];
         for range in parts {
             let (changes, is_same) = layout(&text, range.clone());
@@ -125,5 +127,6 @@ fn formatting_preserves_meaning_and_is_idempotent() {
         }
         count += 1;
     }
+    // The test must not pass because it found no fixtures.
     assert!(count > 300, "{count} files");
 }

@@ -97,7 +97,7 @@ pub(super) fn result<'w>(
         ("not", [value]) => {
             Ok(value.truth().map_or(TemplateValue::Unknown, |it| TemplateValue::Bool(!it)))
         }
-        _ => Ok(text(name, arguments, scope)),
+        _ => Ok(evaluate_text_function(name, arguments, scope)),
     }
 }
 
@@ -146,22 +146,28 @@ fn compare(
     Ok(Bool(false))
 }
 
-/// Returns the part of `text` between at most two byte offsets.
+/// Evaluates Go's template function `slice`, as in `{{slice .Service.Name 0 3}}`. The `bounds` are byte offsets, and
+/// default to the start and the end of `text`.
+///
+/// Returns Go's error for invalid bounds, and `Unknown` if the result is not computed.
 fn slice(
     text: &str,
     bounds: &[&TemplateValue],
     scope: &mut TemplateScope,
 ) -> Result<TemplateValue, String> {
-    let bound =
-        |index: usize, usual| bounds.get(index).map_or(Ok(Some(usual)), |it| position(text, it));
+    let bound = |index: usize, default| {
+        bounds.get(index).map_or(Ok(Some(default)), |it| position(text, it))
+    };
     match (bound(0, 0)?, bound(1, text.len())?) {
         (Some(start), Some(end)) if start > end => {
             Err(format!("invalid slice index: {start} > {end}"))
         }
         (Some(start), Some(end)) if bounds.len() <= 2 => {
+            // `join` copies the part within the template's memory limit.
             let part = text.get(start..end).and_then(|it| scope.join(&[it], ""));
             Ok(part.map_or(TemplateValue::Unknown, TemplateValue::Text))
         }
+        // A bound is unknown, or there is a third one, which is not modeled.
         _ => Ok(TemplateValue::Unknown),
     }
 }
@@ -178,16 +184,23 @@ fn position(text: &str, index: &TemplateValue) -> Result<Option<usize>, String> 
     }
 }
 
-/// Returns the result of a function that builds or looks up a text.
-fn text(name: &str, arguments: &[&TemplateValue], scope: &mut TemplateScope) -> TemplateValue {
+/// Evaluates the Go template functions that build or look up a string: `index`, `join` and `print`. Calls that are not
+/// modeled, such as `print` with a number, give `Unknown`.
+fn evaluate_text_function(
+    name: &str,
+    arguments: &[&TemplateValue],
+    scope: &mut TemplateScope,
+) -> TemplateValue {
     let strings: Option<Vec<&str>> = arguments
         .iter()
         .map(|it| if let TemplateValue::Text(text) = it { Some(&**text) } else { None })
         .collect();
 
     let text = match (name, arguments, strings.as_deref()) {
+        // Without a key, Go's `index` returns its argument.
         ("index", [only], _) => return (*only).clone(),
-        // The sample service has no labels, so every lookup gives an empty string.
+        // The manager validates templates against a sample service without labels, so every lookup gives an empty
+        // string.
         ("index", [TemplateValue::Labels, TemplateValue::Text(_)], _) => Some("".into()),
         ("join", _, Some([separator, parts @ ..])) => scope.join(parts, separator),
         ("print", _, Some(parts)) => scope.join(parts, ""),

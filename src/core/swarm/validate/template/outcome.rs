@@ -50,7 +50,9 @@ impl<'w> ExpressionResult<'w> {
         Self { value: self.value.and_then(select), ..self }
     }
 
-    /// Returns the value, or Docker's error.
+    /// Returns the value of an expression in `template`, or the error with which Docker refuses it, such as for
+    /// `{{.Node.Name}}`. The message has the format of Go's `text/template`, in which `expansion` is the name that
+    /// Swarm gives every template.
     pub(super) fn report(self, template: &str) -> Result<TemplateValue, TemplateFault> {
         self.value.map_err(|problem| {
             let before = &template[..self.place.at];
@@ -59,6 +61,7 @@ impl<'w> ExpressionResult<'w> {
             let misuse = if let ExpressionError::Misuse(it, _) = problem { Some(it) } else { None };
             let mut expression = spell(self.place.words);
             let problem = problem.describe();
+            // For `{{template "x"}}`, Go quotes the whole action with its double braces.
             if misuse == Some(TemplateMisuse::UndefinedTemplate) {
                 expression = format!("{{{{{expression}}}}}");
             }
@@ -72,6 +75,7 @@ impl<'w> ExpressionResult<'w> {
 }
 
 impl ExpressionError<'_> {
+    /// Returns the message that Go's `text/template` has for this error.
     fn describe(self) -> String {
         match self {
             Self::NoField { name, of } => format!("can't evaluate field {name} in type {of}"),
@@ -92,7 +96,8 @@ impl ExpressionError<'_> {
     }
 }
 
-/// Writes words as Docker quotes them: with single spaces, and without a `|` that ends a pipeline.
+/// Formats the tokens of a template expression as Go quotes them in an error: with single spaces, and without a `|`
+/// that ends a pipeline.
 fn spell(words: &[TemplateWord]) -> String {
     use TemplateWordKind::{Assignment, Close, Comma, Open, Pipe};
 
@@ -102,12 +107,14 @@ fn spell(words: &[TemplateWord]) -> String {
             continue;
         }
 
-        let is_apart = words[..index].last().is_some_and(|last| match (last.class, word.class) {
-            (Open, _) | (_, Close | Comma) => false,
-            (Pipe | Assignment, _) => true,
-            _ => !last.is_followed_by_field(word),
-        });
-        text.extend([if is_apart { " " } else { "" }, word.text]);
+        let needs_space =
+            words[..index].last().is_some_and(|last| match (last.class, word.class) {
+                (Open, _) | (_, Close | Comma) => false,
+                (Pipe | Assignment, _) => true,
+                // A chain of fields such as `.Node.ID` has several tokens, but no spaces.
+                _ => !last.is_followed_by_field(word),
+            });
+        text.extend([if needs_space { " " } else { "" }, word.text]);
     }
     text
 }

@@ -44,7 +44,8 @@ impl TemplateStop {
         Self::syntax(word, format!("unexpected {shown} in {context}"))
     }
 
-    /// Returns Docker's error. The latest action starts at the offset `action`.
+    /// Returns Docker's error for a `template` that can't be parsed. `action` is the offset of the `{{ }}` that was
+    /// being read, and `expansion` is the name that Swarm gives every template.
     pub(super) fn fault(self, template: &str, action: usize) -> TemplateFault {
         let line = |at: usize| 1 + template[..at].matches('\n').count();
         let (at, kind, message) = match self {
@@ -54,6 +55,7 @@ impl TemplateStop {
                 (at, TemplateFaultKind::UnknownFunction, message)
             }
             Self::Invalid { at, flaw, text } => {
+                // If an invalid token is on a later line than its `{{`, Go's message names that line too.
                 let origin = match (line(action), flaw) {
                     (first, _) if first == line(at) => String::new(),
                     (first, TemplateWordError::OpenAction) => {
@@ -69,6 +71,7 @@ impl TemplateStop {
     }
 }
 
+/// Returns the message that Go's `text/template` has for the invalid token `text`.
 fn describe(flaw: TemplateWordError, text: &str) -> String {
     let fixed = match flaw {
         TemplateWordError::AfterName(c) => return format!("bad character {}", code_point(c)),

@@ -27,6 +27,10 @@ pub(super) enum TemplateValue {
 }
 
 impl TemplateValue {
+    /// Looks up a field, such as the `Hostname` of `{{.Node.Hostname}}`, or returns Go's error if there is none.
+    ///
+    /// The manager validates a template by running it for a sample task. The strings are that task's values, and its
+    /// service has no labels.
     pub(super) fn field<'w>(&self, name: &'w str) -> Result<Self, ExpressionError<'w>> {
         let text = |text: &str| Ok(Self::Text(text.into()));
         match (self, name) {
@@ -77,8 +81,10 @@ impl TemplateValue {
         }
     }
 
-    /// Fails if `range` cannot iterate over the value.
+    /// Returns the value if a template's `{{range}}` can iterate over it, and otherwise Go's error, which prints the
+    /// value.
     pub(super) fn iterable<'w>(self) -> Result<Self, ExpressionError<'w>> {
+        // This is how Go prints the sample structs against which the manager validates a template.
         const SERVICE: &str = "{serviceid servicename map[]}";
         const NODE: &str = "{nodeid nodeHostname {architecture os}}";
         const TASK: &str = "{ taskname 1}";
