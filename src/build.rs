@@ -12,16 +12,18 @@ use std::{env, fs, io};
 // This dependency only enables features, as `Cargo.toml` explains.
 use syn as _;
 
+/// Sets `SWARM_PLAN_REFLOG` to the path of Git's reflog, from which `main.rs` takes the commit of the build.
 fn main() -> io::Result<()> {
     watch(Path::new("src/build.rs"));
 
     let reflog = if let Some(path) = git_file("logs/HEAD") {
-        // These files hardly ever change, but disappear with the repository.
+        // The script must run again if the repository is deleted. These files disappear with it, but hardly ever
+        // change.
         if let Some(marker) = ["commondir", "description", "config"].into_iter().find_map(git_file)
         {
             watch(&marker);
         }
-        // A relative path must start in `src`.
+        // `include_bytes!` in `main.rs` resolves a relative path from `src`.
         Path::new("..").join(path)
     } else {
         write_substitute()?

@@ -170,8 +170,8 @@ pub(super) enum WordMeaning {
 /// Decides, for all commands, whether an argument names stacks or a directory.
 ///
 /// A stack often keeps its configs in a directory of the same name, so `proxy` means the stack `proxy` if there is one,
-/// and `proxy/` always means the directory. A mere word of a label, such as `prod`, yields to a directory with stacks.
-/// `check` then adds the stacks of that directory, so that a gate misses none.
+/// and `proxy/` always means the directory. `prod` also selects a stack with the label `shop (prod)`, unless a
+/// directory `prod` has stacks.
 pub(super) fn meaning_of(word: &Path, projects: &mut OpenProjects) -> Result<WordMeaning, Error> {
     if !projects.texts.is_folder(word) {
         return named(word, projects).map(WordMeaning::Stacks);
@@ -179,6 +179,7 @@ pub(super) fn meaning_of(word: &Path, projects: &mut OpenProjects) -> Result<Wor
 
     let directory = disk::normalize_path(&disk::absolute(word)?);
     // `check shop` in a home directory means that clone, and must not search all of its neighbors for a name.
+    // `is_in_repository` expects a file, so `-` stands for any file in the directory.
     let leads_into_repository = projects.is_in_repository(&directory.join("-"))
         && !projects.is_in_repository(Path::new("-"));
     if leads_into_repository {

@@ -33,9 +33,11 @@ pub(super) fn on_connected_swarm(
     narrowed
 }
 
-/// Names the arguments that select one environment, if several of a stack are compared with one swarm.
+/// Returns a hint with the arguments that select one environment, if several environments of a stack, such as staging
+/// and production, are compared with the same running swarm.
 fn how_to_choose(deploys: &[StackDeploy]) -> Option<String> {
     let environments = deploys.iter().filter(|it| it.environment_name().is_some());
+    // An environment is undecided if it is not known to be on the wrong swarm, and the swarm might run another one.
     let undecided = environments.clone().filter(|it| it.swarm.wrong_swarm.is_none());
     let undecided = undecided.filter(|it| !it.swarm.other_environments.is_empty());
     let stacks: BTreeSet<_> = undecided.map(StackDeploy::stack_name).collect();

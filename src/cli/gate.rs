@@ -9,7 +9,8 @@ use crate::cli::diff;
 use crate::cli::error::Error;
 use crate::output::GateReport;
 
-/// Adds the stacks that the change touches to the report. Fails if a side cannot be read.
+/// Runs `diff` against the base commit for `check --gate`, the mode for CI jobs, and adds the stacks that the change
+/// touches to the `report`. Fails if the old or the new files cannot be read.
 pub(super) fn compare(
     args: &Arguments,
     global: &GlobalArgs,
@@ -19,6 +20,7 @@ pub(super) fn compare(
     let parsed = command::Arguments::try_parse_from([&["swarm-plan", "diff"], &words[..]].concat());
     let parsed = parsed.map_err(|it| Error::usage(it.to_string()))?;
 
+    // A job can give `diff` its own arguments with `--gate-diff`. Otherwise, it gets those of `check`.
     let (mut diff, global) = match parsed.command {
         CliCommand::Diff(own) if !words.is_empty() => (own, &parsed.global),
         _ => (diff::Arguments::of_gate(args.clone()), global),

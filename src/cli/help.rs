@@ -250,6 +250,8 @@ fn template(program: &Command) -> String {
     format!("{text}\n{header}Global options:{header:#}\n{{options}}{{after-help}}")
 }
 
+/// Groups the options in the help of a `command` and its subcommands, and adds their examples. `path` is its key in the
+/// tables of examples and short helps: `swarm-plan` for the program, or else words such as `nodes export`.
 fn complete_command(command: Command, path: &str) -> Command {
     let command = command.mut_args(grouped).mut_subcommands(|subcommand| {
         let name = subcommand.get_name();
@@ -266,6 +268,7 @@ fn complete_command(command: Command, path: &str) -> Command {
         let _ = write!(text, "\n  # {description}\n  swarm-plan {arguments}");
     }
 
+    // For these commands, `-h` shows only the common options, and leaves the rest and the examples to `--help`.
     if let Some((_, common)) = SHORT_HELP.iter().find(|(name, _)| *name == path) {
         let more = format!("Run `swarm-plan {path} --help` for all options and examples.");
         return command.mut_args(|it| shortened(it, common)).after_help(more).after_long_help(text);

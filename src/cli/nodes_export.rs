@@ -71,7 +71,8 @@ pub(super) fn run(
     Ok(Outcome::Clean)
 }
 
-/// Updates the inventory, and prints what has changed. On any error, the file stays as it was.
+/// Runs `nodes export --update`: edits the inventory to match the running swarm, and prints what has changed. On any
+/// error, the file stays as it was.
 fn update(
     args: &NodesExport,
     global: &GlobalArgs,
@@ -86,8 +87,10 @@ fn update(
     let text = deploy::read_text(&path)?;
 
     let snapshot = live::snapshot(&args.engine, global)?;
+    // The real labels are needed to recognize those that the file has in plain text.
     let unmasked = live::cluster(&snapshot)?;
     let snapshot = if args.written.show_secrets { snapshot } else { snapshot.without_secrets() };
+    // If Git tracks the file, a node that the swarm lacks is only removed if it is committed.
     let committed = history::committed_text(&path);
     let updated =
         inventory_update::update(&text, live::cluster(&snapshot)?, &unmasked, committed.as_deref())
@@ -110,13 +113,16 @@ fn update(
     Ok(Outcome::Clean)
 }
 
-/// Returns the only inventory of the current directory and the stacks below it.
+/// Returns the inventory to update if the user names none. That is the only one of the current directory and the stacks
+/// below it.
 fn find_inventory(args: &NodesExport, global: &GlobalArgs) -> Result<PathBuf, Error> {
     let mut projects = OpenProjects::new(global)?;
     let folder = deploy::directory_of(None)?;
     let all: Vec<_> = projects.inventories(&folder)?.into_iter().collect();
     match (all.as_slice(), projects.search_nodes(&folder)?) {
         ([only], _) => Ok(only.clone()),
+        // A file that `check` skips is taken too. The update replaces the nodes that `init` has assumed, and says what
+        // is wrong with any other such file.
         (
             [],
             Some(Err(

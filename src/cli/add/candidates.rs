@@ -55,9 +55,13 @@ pub(super) enum Rejection {
     Incomplete,
 }
 
-/// Adds the settings without which `check` would report false errors for the stack.
+/// Adds the settings without which `check` would report false errors for the stack, such as `strict = false`.
+///
+/// Each candidate is tried on a copy of the `plain` draft, and kept only if a finding disappears. One error can hide
+/// the next, so this repeats until a round changes nothing.
 pub(super) fn complete(plain: &Draft, global: &GlobalArgs) -> Result<Completed, Error> {
-    const CANDIDATES: [Candidate; 4] = [placeholders, compose, lenience, given_files];
+    const CANDIDATES: [Candidate; 4] =
+        [add_placeholders, add_deployed_with_compose, add_strict_false, add_given_files];
 
     let mut best = Attempt { draft: plain.clone(), trial: try_with(plain, global)? };
     refuse_other_formats(&best.trial)?;
@@ -67,7 +71,8 @@ pub(super) fn complete(plain: &Draft, global: &GlobalArgs) -> Result<Completed, 
         for candidate in CANDIDATES {
             best.keep_if_useful(candidate, global)?;
         }
-        // A word in upper case is weak evidence, so the words of each error must prove themselves.
+        // A marker is a word in upper case that an error touches, such as `IMAGE_TAG`. That is weak evidence of a
+        // placeholder, so markers are only tried if a program rewrites the files, and separately for each error.
         let is_rewritten = best.draft.has_key("rewritten-by");
         for markers in if is_rewritten { best.marker_groups() } else { Vec::new() } {
             best.keep_if_useful(|_, draft| draft.add_placeholders(markers), global)?;
@@ -79,6 +84,7 @@ pub(super) fn complete(plain: &Draft, global: &GlobalArgs) -> Result<Completed, 
 
     let marker = best.marker_groups().into_iter().flatten().next();
     let Attempt { draft, trial } = best;
+    // `placeholders` applies to all stacks, so new ones can hide findings of the others too.
     let mut hidden_elsewhere = Vec::new();
     if trial.deploy.source.rendering.placeholders.len() > known_placeholders {
         hidden_elsewhere =
@@ -147,14 +153,16 @@ fn without_secrets(texts: Vec<String>) -> Vec<String> {
     Vec::from_iter(public)
 }
 
-fn placeholders(trial: &Trial, draft: &mut Draft) {
+fn add_placeholders(trial: &Trial, draft: &mut Draft) {
     let findings = trial.findings_about(SuppliedInput::Placeholder);
     let patterns = findings.flat_map(|it| placeholder_patterns(it, &trial.report.sources));
     draft.add_placeholders(without_secrets(patterns.collect()));
 }
 
-fn compose(trial: &Trial, draft: &mut Draft) {
+/// Sets `deployed-with` if the stack files seem to pass through `docker compose config` before the deploy.
+fn add_deployed_with_compose(trial: &Trial, draft: &mut Draft) {
     let source = &trial.deploy.source;
+    // There is nothing to guess if another tool is known, or a script passes these very files to Docker.
     if source.method.tool() != Tool::Docker || source.is_given_to_docker() {
         return;
     }
@@ -190,7 +198,9 @@ fn renders_with_compose(script: &str, files: &[PathBuf]) -> bool {
         && script.replace("\\\n", " ").lines().any(prints_config)
 }
 
-fn lenience(trial: &Trial, draft: &mut Draft) {
+/// Sets `strict = false` if the stack has unset variables, or lacks files outside the repository. With that setting,
+/// `check` assumes that the deploy supplies them. A comment above the key states the assumption.
+fn add_strict_false(trial: &Trial, draft: &mut Draft) {
     let unset = trial.stack.variables.iter().filter(|it| !it.is_set && !it.has_default);
     let names: IndexSet<_> = unset.map(|it| it.name.as_str()).collect();
     let has_outside_file =
@@ -199,7 +209,8 @@ fn lenience(trial: &Trial, draft: &mut Draft) {
     // The rest of a password after a `$` looks like a variable, so only names in upper case are written down.
     let is_plain = |name: &&str| name.chars().all(|it| it.is_ascii_uppercase() || it == '_');
     let shown: Vec<_> = names.iter().copied().filter(is_plain).take(2).collect();
-    let reason = match (shown.is_empty(), names.len() - shown.len()) {
+    let unnamed_count = names.len() - shown.len();
+    let reason = match (shown.is_empty(), unnamed_count) {
         (true, 0) if has_outside_file => {
             "The files outside the repository exist where you deploy.".to_owned()
         }
@@ -215,7 +226,7 @@ fn lenience(trial: &Trial, draft: &mut Draft) {
     draft.add_key("strict", false.into(), Some(reason));
 }
 
-fn given_files(trial: &Trial, draft: &mut Draft) {
+fn add_given_files(trial: &Trial, draft: &mut Draft) {
     let root = &trial.deploy.source.root;
     let mut files = trial.absent_files();
     files.retain(|it| it.starts_with(root) && !is_misplaced(it, root, &trial.overview.files));
@@ -256,21 +267,27 @@ impl Trial {
             .filter(move |it| SuppliedInput::that_resolves(it, &self.report.sources) == Some(input))
     }
 
-    /// Returns the absolute paths of the env files, configs and secrets that are missing, or that Swarm rejects as empty.
-    /// Leaves out misspelled paths, and those with a secret, as in `file: ${DB_PASSWORD}`.
+    /// Returns the absolute paths of the env files, configs and secrets that are missing, or that Swarm rejects as
+    /// empty.
+    ///
+    /// `add` may write them to the settings as files that the deploy supplies. So this leaves out misspelled paths,
+    /// which must stay errors, and those with a secret, as in `file: ${DB_PASSWORD}`.
     fn absent_files(&self) -> BTreeSet<PathBuf> {
         let stack = &self.stack;
         let objects = stack.configs.iter().chain(&stack.secrets).filter_map(|it| it.file.as_ref());
         let env_files = stack.services.iter().flat_map(|it| &it.env_file);
+        // Each file comes with its least size in bytes: only an env file may be empty.
         let files = objects.map(|it| (it, 1)).chain(env_files.map(|it| (it, 0)));
 
         let typos = self.report.findings.iter().filter(|it| it.is_typo());
         let typos: BTreeSet<_> = typos.map(|it| it.span).collect();
         let mut misspelled = BTreeSet::new();
         let mut absent = BTreeSet::new();
+        // A path with an unset variable is not the real one.
         for (file, least_size) in files.filter(|(it, _)| !it.place.is_unset()) {
             let path = full_path(&Path::new(&stack.working_dir).join(&file.value));
             let is_usable = path.metadata().is_ok_and(|it| it.len() >= least_size);
+            // Such a file is already taken to exist only where the stack is deployed.
             let is_elsewhere = path.to_str().is_none_or(|it| stack.files_elsewhere.contains(it));
             if typos.contains(&file.span()) {
                 misspelled.insert(path);

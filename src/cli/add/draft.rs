@@ -40,19 +40,20 @@ impl Draft {
         Self { document, index, replaced: None, new_keys: Vec::new(), new_placeholders: Vec::new() }
     }
 
-    /// Starts with a new entry.
+    /// Appends a `[[stacks]]` entry with this `name` and these `files` to the settings, and returns its draft.
     pub(super) fn new(
         mut document: SettingsDocument,
         name: &str,
         files: &[String],
     ) -> Result<Self, Error> {
-        let inherited = document.entries().find_map(|it| keys_of_pattern(it, name, files));
+        let inherited = document.entries().find_map(|it| keys_of_wildcard_entry(it, name, files));
         let index = document.append_entry()?;
 
         let mut draft = Self::of_entry(document, index);
         draft.add_key("name", name.into(), None);
         draft.add_key("files", files.iter().collect(), None);
-        // The new entry takes the stack away from one with a `*`.
+        // If a wildcard entry such as `name = "shop-*"` covers the stack, the new entry overrides it, and so has to
+        // repeat its keys.
         for (key, value) in inherited.unwrap_or_default() {
             draft.add_key(&key, value, None);
         }
@@ -192,8 +193,11 @@ fn describes(entry: &dyn TableLike, name: &str, files: &[String], matched: &str)
         && filled("files").map(|it| normalized(&it)).eq(files.iter().map(|it| normalized(it)))
 }
 
-/// Returns the keys of an entry with a `*`, as they apply to this stack. Returns `None` if it is for other stacks.
-fn keys_of_pattern(
+/// Returns the keys that a wildcard entry gives to the stack with this `name` and these `files`. Returns `None` if the
+/// entry has no `*` in its name, or is for other stacks.
+///
+/// For the stack `shop-eu`, the entry `name = "shop-*"` with `env-files = ["*.env"]` gives `env-files = ["eu.env"]`.
+fn keys_of_wildcard_entry(
     entry: &dyn TableLike,
     name: &str,
     files: &[String],
@@ -203,6 +207,7 @@ fn keys_of_pattern(
     let filled = |(key, item): (&str, &Item)| {
         let value = item.clone().into_value().ok()?;
         let mut paths = texts(&value).into_iter().map(|it| it.replace(WILDCARD, matched));
+        // These keys have paths, in which the `*` is filled in. `nodes` has a single one.
         let value = match key {
             "env-files" | "given-files" => paths.collect(),
             "nodes" => paths.next()?.into(),

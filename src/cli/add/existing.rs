@@ -24,7 +24,8 @@ pub(super) struct WantedStack<'a> {
 }
 
 impl WantedStack<'_> {
-    /// Returns the draft of the entry for this stack in a `document` that has these `entries`.
+    /// Chooses the entry of the settings that `add` edits for this stack, and returns its draft. That is one of the
+    /// `entries` of the `document` with the same name and environment if it fits, or else a new entry.
     pub(super) fn draft(
         &self,
         document: SettingsDocument,
@@ -36,7 +37,8 @@ impl WantedStack<'_> {
         namesakes.retain(|it| it.name() == self.name);
         let gone = GonePaths::of(&namesakes, document.folder(), projects)?;
         namesakes.retain(|it| self.may_be_environment_of(*it, &gone));
-        // Of the entries for staging and production, the one with more of the new files is meant.
+        // The closest entry comes first: one with the same files, then the same env files, then the most files in
+        // common.
         namesakes.sort_by_key(|entry| {
             let shared = entry.files().iter().filter(|it| self.files.contains(it)).count();
             (entry.files() != self.files, entry.env_files() != self.env_files, Reverse(shared))
@@ -45,10 +47,12 @@ impl WantedStack<'_> {
         for entry in namesakes {
             let old = Draft::of_entry(document.clone(), entry.index);
             let new = self.with_own_paths(old.clone(), entry, &gone)?;
-            let is_replaced = entry.files() == self.files
+            // An entry with other files is only taken over if it cannot be deployed: one of its files was deleted, or
+            // it lacks what the new files supply.
+            let is_same_stack = entry.files() == self.files
                 || gone.has_any(&entry.files())
                 || self.completes(entry, &old, &new, global);
-            if is_replaced {
+            if is_same_stack {
                 return Ok(new);
             }
         }
@@ -121,20 +125,25 @@ impl WantedStack<'_> {
         related.map(sentence).collect()
     }
 
-    /// Whether an `entry` of a `document` has other env files or another override, or names another environment.
+    /// Whether an `entry` of the `document` seems to be for another environment than this stack, such as staging
+    /// instead of production.
     fn is_other_environment_than(&self, entry: SettingsEntry, document: &SettingsDocument) -> bool {
         let (files, env_files) = (entry.files(), entry.env_files());
+        // Returns the environments that words such as `prod` in the name and the paths stand for.
         let named_in = |name: &str, files: &[PathBuf], env_files: &[PathBuf]| {
             let paths = files.iter().chain(env_files).map(|it| document.written_path(it));
             EnvironmentSet::named_in(paths.chain([name.to_owned()]))
         };
+        // The base file is the same, but the override is not, as in `base.yml, staging.yml` and `base.yml, prod.yml`.
         let has_other_override = files.len() > 1
             && self.files.len() > 1
             && files[0] == self.files[0]
             && !files.iter().all(|it| self.files.contains(it));
+        let has_other_env_files =
+            !env_files.is_empty() && !self.env_files.is_empty() && env_files != self.env_files;
 
         has_other_override
-            || (!env_files.is_empty() && !self.env_files.is_empty() && env_files != self.env_files)
+            || has_other_env_files
             || named_in(entry.name(), &files, &env_files)
                 != named_in(self.name, &self.files, &self.env_files)
     }
@@ -146,7 +155,8 @@ impl WantedStack<'_> {
 struct GonePaths(BTreeSet<PathBuf>);
 
 impl GonePaths {
-    /// `folder` is the absolute directory of the settings that have the `entries`.
+    /// Finds the stack files and env files of the `entries` that were deleted or renamed. `folder` is the absolute
+    /// directory of their settings.
     fn of(
         entries: &[SettingsEntry],
         folder: &Path,
@@ -162,6 +172,7 @@ impl GonePaths {
         }
 
         let project = &*projects.project_containing(folder, SearchDepth::Whole)?;
+        // A file such as a `production.env` that Git ignores is absent from this clone, but exists for the deploy.
         absent.retain(|it| !project.may_get_at_deploy(it, &Disk));
         Ok(Self(absent))
     }

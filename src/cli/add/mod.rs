@@ -85,7 +85,8 @@ fn program(name: &str) -> Result<String, &'static str> {
     if name.trim().is_empty() { Err("expected the name of a program") } else { Ok(name.to_owned()) }
 }
 
-/// Runs `add`. It succeeds once the entry is there, even if the stack has errors.
+/// Runs `add`, which lists a stack in `swarm-plan.toml`. It succeeds once the entry is there, even if the stack has
+/// errors.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
@@ -94,6 +95,7 @@ pub(super) fn run(
     let files = with_quoted_commas(&args.files);
     check_arguments(args, &files)?;
 
+    // `--strict` would override the settings that are tried out, such as `strict = false`.
     let global = &GlobalArgs { strict: false, ..global.clone() };
     let absolute = |paths: &[PathBuf]| paths.iter().map(|it| full_path(it)).collect();
     let stack = WantedStack {
@@ -122,7 +124,9 @@ pub(super) fn run(
     Ok(Outcome::Clean)
 }
 
+/// Fails unless the arguments of `add` are a valid stack name and readable files. `files` are the paths of `-c`.
 fn check_arguments(args: &Arguments, files: &[PathBuf]) -> Result<(), Error> {
+    // Reports suggest commands such as `swarm-plan add -c blog.yml NAME`, which a user may paste unchanged.
     if args.stack == "NAME" {
         return Err(Error::usage("replace NAME with the name under which you deploy the stack"));
     }
@@ -132,6 +136,7 @@ fn check_arguments(args: &Arguments, files: &[PathBuf]) -> Result<(), Error> {
             path_for_display(Path::new(&args.stack))
         )));
     }
+    // The suggested command for an override file has this placeholder if its base file is unknown.
     if files.iter().any(|it| it == Path::new(UNKNOWN_BASE) && !it.exists()) {
         return Err(Error::usage(format!(
             "replace {UNKNOWN_BASE} with the stack file that your deploy passes first"

@@ -129,15 +129,16 @@ fn looks_like_template(line: &str) -> bool {
         line.split_once(open).is_some_and(|(_, rest)| rest.contains(close))
     };
 
-    // The key of `DB_HOST: db` is not a placeholder, and neither is `${TAG}`.
+    // Only the value counts: the key of `DB_HOST: db` is not a placeholder.
     let value = line.split_once(": ").map_or(line, |(_, value)| value);
-    let is_capitalized =
+    let is_uppercase_marker =
         |word: &str| word.len() > 2 && word.chars().all(|it| it.is_ascii_uppercase() || it == '_');
+    // The variable `${TAG}` does not match, because its word keeps the `${`. A trailing `}` can close a YAML mapping.
     DELIMITERS.iter().any(is_delimited)
         || value
             .split([' ', ':', '/', ',', '[', ']', '"', '\''])
             .map(|it| it.trim_end_matches('}'))
-            .any(is_capitalized)
+            .any(is_uppercase_marker)
 }
 
 /// Whether Docker refuses the file as it is, for another reason than a typo.

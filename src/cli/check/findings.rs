@@ -124,7 +124,8 @@ impl CheckResults {
         }
     }
 
-    /// Lists the findings that are reported, and the deploys that fail without a new finding.
+    /// Lists what the verdict of `check` is based on: the reported findings, the deploys that fail without a new
+    /// finding, and the stacks that were not checked.
     pub(super) fn entries(&self) -> Vec<Entry> {
         let mut entries = Vec::new();
         for stack in &self.stacks {
@@ -135,12 +136,15 @@ impl CheckResults {
             }));
         }
 
+        // `novelty` is set if only the new findings of a change are reported. A deploy can still fail for an old one.
         for failure in self.novelty.iter().flat_map(|it| &it.failures) {
             let weight = ProblemAssessment::of_old_failure(failure.is_refusal);
             entries.push(Entry { stack: failure.stack.clone(), rule: None, weight });
         }
-        // When judging a change, an edited file that was skipped has its own finding. Stacks beyond a limit have none.
+
         let unchecked = self.skipped.stacks().map(|(_, gap)| gap);
+        // For a change, an edited file that was skipped already has a finding above. That leaves the stacks that were
+        // skipped because the repository exceeds one of our limits.
         let unchecked = unchecked.filter(|it| self.novelty.is_none() || it.limit.is_some());
         entries.extend(unchecked.map(|it| Entry::of_unchecked_stack(&it.name)));
         entries

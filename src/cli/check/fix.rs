@@ -311,7 +311,7 @@ impl FixApplier {
         for &file in &files {
             texts.replace(file, text(&outcome.fixed.sources, file));
         }
-        self.keep_further_offers(fixer, &inputs, &texts, &files, &mut outcome.fixed);
+        self.keep_only_unsafe_fixes_to_offer(fixer, &inputs, &texts, &files, &mut outcome.fixed);
         self.add_remaining_to_summary(&outcome);
         Ok(report_remaining(index, &inputs, texts, outcome.fixed, clues))
     }
@@ -368,8 +368,9 @@ impl FixApplier {
         Ok(AppliedFixes { inputs, files, outcome })
     }
 
-    /// Leaves only the fixes that a run with `--unsafe-fixes` would add to this one. `texts` has the fixed files.
-    fn keep_further_offers(
+    /// Removes the fixes from the remaining findings, except those that running again with `--unsafe-fixes` would
+    /// apply. The report offers these to the user. `texts` has the fixed `files`.
+    fn keep_only_unsafe_fixes_to_offer(
         &self,
         fixer: &RepositoryFixer,
         inputs: &DeployInputs,
@@ -377,11 +378,13 @@ impl FixApplier {
         files: &[SourceId],
         result: &mut Fixed,
     ) {
+        // Drop each fix that this run was already allowed to apply.
         for finding in &mut result.analysis.diagnostics {
             finding
                 .fix
                 .take_if(|it| it.safety == Safety::Safe || self.max_safety == Safety::Unsafe);
         }
+        // Try out the others, and drop those that would be withheld.
         fixer.keep_offers(inputs, texts, &editable_files(inputs, files), &mut result.analysis);
     }
 
@@ -395,7 +398,8 @@ impl FixApplier {
         }
     }
 
-    /// Adds the withheld fixes and the remaining findings of a stack to the summary.
+    /// Adds what is left in a stack after `--fix` to the summary: the fixes that were withheld, each with its reason,
+    /// the unsafe fixes, and the worst severity.
     fn add_remaining_to_summary(&mut self, outcome: &FixOutcome) {
         let fixed = &outcome.fixed;
         for withheld in &outcome.withheld {
@@ -405,6 +409,7 @@ impl FixApplier {
             self.withheld.insert(format!("{file}:{line} was not fixed: {}", withheld.reason));
         }
         for finding in &fixed.analysis.diagnostics {
+            // At this point, a finding only has a fix if `--unsafe-fixes` would apply it.
             if finding.fix.is_some() {
                 let file = fixed.sources.get(finding.span.source).name.clone();
                 self.unsafe_left.insert((file, finding.span.start(), finding.rule));

@@ -114,15 +114,16 @@ fn check_each(
     Ok(worst)
 }
 
-/// Returns the arguments that judge one `push`.
+/// Adapts the arguments of `check` in a `pre-push` hook to one pushed branch or tag.
 fn for_push(
     mut args: Arguments,
     push: Push,
     root: &Path,
     pre_commit_run: Option<PreCommitRun>,
 ) -> Result<Arguments, Error> {
-    // The first push of a branch has no old tip to compare with.
+    // Without an old tip to compare with, as in the first push to an empty remote, a push defines no change.
     let has_change = push.old_tip.is_some() || is_committing();
+    // If several branches are pushed, pre-commit passes only the files of the first, which don't apply to the others.
     if args.changed && is_run_by_pre_commit() && !push.is_from_pre_commit {
         args.paths.clear();
     }
@@ -202,7 +203,7 @@ fn adapt_to_work_tree(args: &mut Arguments, root: &Path, run: Option<PreCommitRu
     }
 
     // An edit of prose cannot affect a stack, which spares the slow search for untracked files.
-    if let Some(documents) = only_prose(args, root) {
+    if let Some(documents) = paths_of_prose_edit(args, root) {
         args.paths = documents;
         args.judged.checkout = Checkout::without_untracked(root);
     }
@@ -217,12 +218,15 @@ fn stored_tree(root: &Path, push: Option<&Push>) -> Result<Checkout, Error> {
     Ok(Checkout::Hook(tree))
 }
 
-/// Returns the changed paths of a large work tree, if only the prose of documents differs from the last commit.
-fn only_prose(args: &Arguments, root: &Path) -> Option<Vec<PathBuf>> {
+/// Returns the changed paths if they are all documents, such as `README.md`, whose commands are the same as in the last
+/// commit. Such an edit cannot affect a stack, so the caller can skip a search that is slow in a large repository.
+fn paths_of_prose_edit(args: &Arguments, root: &Path) -> Option<Vec<PathBuf>> {
     /// Each document costs a run of Git.
     const MAX_DOCUMENTS: usize = 10;
 
-    if args.new_since.is_named() || args.judged.push.is_some() || !has_many_files(root) {
+    // The documents are compared with `HEAD`, which need not be the base of `--new=REVISION` or of a push.
+    let has_other_base = args.new_since.is_named() || args.judged.push.is_some();
+    if has_other_base || !has_many_files(root) {
         return None;
     }
 

@@ -8,16 +8,18 @@ use swarm_plan_project::deploy::{StackDeploy, Workspace};
 
 use crate::cli::terminal;
 
-/// Warns about each rule that the settings or `--ignore` disable or downgrade without effect.
+/// Warns about each rule that the settings or `--ignore` try to disable or downgrade, although it reports an error for
+/// which Docker rejects the deploy.
 pub(super) fn warn_about_rules(deploys: &[StackDeploy]) {
     let workspace = LazyCell::new(Workspace::disk);
     let mut rules = BTreeSet::new();
     for deploy in deploys {
-        let is_accepted = |rule: &&str| {
+        // Up to version 27, the Docker client accepts repeated YAML keys, so those rules can be turned off for it.
+        let is_accepted_by_docker = |rule: &&str| {
             id::REPEATED_KEYS.contains(rule)
                 && deploy.client(None, &workspace).accepts_repeated_keys()
         };
-        rules.extend(deploy.options.levels.powerless().filter(|it| !is_accepted(it)));
+        rules.extend(deploy.options.levels.powerless().filter(|it| !is_accepted_by_docker(it)));
     }
 
     for rule in rules {

@@ -50,6 +50,8 @@ impl PreCommitRun {
     /// the first file checks the whole list, and the others do nothing. Returns `None` if that is not certain to work;
     /// each process then checks its own names.
     pub(super) fn batch(self, root: &Path, names: &[PathBuf]) -> Option<BatchPosition> {
+        // If the hook has filters such as `files` or `exclude`, the whole list is unknown. A short list of names does
+        // not show that it is an unfiltered part of that list.
         if names.len() < MIN_BATCH || !passes_every_file(root) {
             return None;
         }
@@ -66,6 +68,7 @@ impl PreCommitRun {
             return Some(BatchPosition::First(files));
         }
 
+        // This is only a later batch if its names follow each other in the whole list too.
         let start = files.iter().position(|it| it.as_os_str() == names[0].as_os_str())?;
         let continues_list = files[start..].starts_with(&names[..MIN_BATCH]);
         continues_list.then_some(BatchPosition::Later)

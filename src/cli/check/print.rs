@@ -182,7 +182,7 @@ impl<'a> CheckPrinter<'a> {
         report
     }
 
-    /// Returns what the report lists as not checked.
+    /// Returns the gaps, which are the things that the report lists as not checked, such as skipped files.
     fn gaps(&self, findings: &CheckResults) -> Gaps {
         if self.is_for_people() && self.global.quiet {
             return Gaps::default();
@@ -191,13 +191,14 @@ impl<'a> CheckPrinter<'a> {
         let of_stacks = findings.stacks.iter().map(|it| &it.report.gaps);
         let mut gaps: Gaps = of_stacks.chain([&findings.skipped]).collect();
 
-        // A hook would repeat these at every commit.
+        // Nearly every report has some gaps, such as the images that were not looked up. A hook, or a report of only
+        // the new findings, would repeat them for every change.
         let is_hook = self.is_for_people() && self.args.changed;
         if is_hook || findings.novelty.is_some() {
             gaps.remove_usual();
         }
 
-        // With `-v`, a sentence says which stacks were inferred.
+        // The human report leaves inferred stack names to a sentence of its own, which `-v` shows.
         let has_inferred_stack = findings.stacks.iter().any(|it| it.open_questions.is_guessed);
         if self.is_for_people() && has_inferred_stack {
             gaps.remove(GapKind::StackName);

@@ -151,14 +151,13 @@ impl Push {
             history::commit_of(root, &format!("refs/remotes/{remote}/{branch}"))
         });
 
-        // If the default branch already contains the range, comparing with it would leave nothing to check. A push has
-        // a remote, and the range of `pre-commit run --from-ref` has none.
-        let end_of_range = if self.remote.is_some() { &tip } else { &old_tip };
-        let contains_range = |branch: &String| {
-            history::shared_commits(root, &[branch, end_of_range])
-                .is_some_and(|it| it.contains(end_of_range))
+        // A push ignores a default branch that contains its tip, because nothing would be left to check. The range of
+        // `pre-commit run --from-ref`, which has no remote, is checked in full if that branch contains its start.
+        let limit = if self.remote.is_some() { &tip } else { &old_tip };
+        let contains_limit = |branch: &String| {
+            history::shared_commits(root, &[branch, limit]).is_some_and(|it| it.contains(limit))
         };
-        let other_base = default_branch.filter(|it| !contains_range(it));
+        let other_base = default_branch.filter(|it| !contains_limit(it));
         history::shared_commits(root, &[&tip, &old_tip, other_base.as_ref().unwrap_or(&old_tip)])
     }
 }

@@ -171,8 +171,9 @@ fn open_change(
     }
 
     let mut change = new_findings::open(stacks, args, global, apply_options, projects)?;
+    // A CI job can ask for the old findings of all stacks too. A report only has them for the stacks that are at least
+    // `Reconfigured`, so raise the unchanged stacks to that level.
     if args.lists_old_findings && !args.changed {
-        // The report would drop the old findings of a bystander, so no stack may count as one.
         for relation in &mut change.relations {
             *relation = ChangeProximity::Reconfigured.max(*relation);
         }
@@ -340,7 +341,8 @@ fn apply_options(deploy: &mut StackDeploy, args: &Arguments, options: &StackArgs
 }
 
 impl StackSelection {
-    /// Adds the stacks of each directory, name and file. `name` is the value of `-s`.
+    /// Adds the stacks that the arguments of `check` select. Each of the `paths` is a directory, the name of a stack or
+    /// a file. `name` is the value of `-s`.
     fn add_paths(
         &mut self,
         paths: &[PathBuf],
@@ -348,7 +350,8 @@ impl StackSelection {
         projects: &mut OpenProjects,
     ) -> Result<(), Error> {
         let is_one_folder = paths.iter().all(|it| it.parent() == paths[0].parent());
-        // In a repository, each stack is checked against the others, so a search near the paths would not be enough.
+        // Searching only the folder of the files is enough if they share one, and are outside a repository. In a
+        // repository, each stack is checked against the others, so all of them must be found.
         let is_in_repository = paths.first().is_some_and(|it| projects.is_in_repository(it));
         let reach = if is_one_folder && !is_in_repository {
             SearchDepth::Near

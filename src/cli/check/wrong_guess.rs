@@ -47,8 +47,10 @@ pub(super) fn likeliest(checked: &[CheckedStack], args: &Arguments) -> Option<Pa
     suspects.into_iter().take(MAX_SEARCHES).find(is_unused).map(|it| it.file.clone())
 }
 
-/// Returns the last file of a guessed stack, if its path, a rejection or another of the `checked` stacks speaks against
-/// the guess.
+/// Returns the last file of a `stack` that has errors or warnings, if there are signs that nobody deploys it. The
+/// report may then suggest `swarm-plan remove` for that file.
+///
+/// This is only for a *guessed* stack, which was inferred from its files instead of a deploy command or the settings.
 fn suspect<'s>(
     stack: &'s CheckedStack,
     checked: &[CheckedStack],
@@ -58,9 +60,12 @@ fn suspect<'s>(
     // A file that a script turns into the deployed one is certainly used.
     let is_processed = !source.unknown.steps.is_empty()
         || matches!(source.unknown.deployment, Some(UnknownDeployment::GeneratedCopy(_)));
+    // A change that adds an error needs a repair instead.
     let has_new_error = args.is_about_change()
         && stack.diagnostics.iter().any(|it| it.is_new() && it.severity == Severity::Error);
-    if !source.has_other_stacks || is_processed || has_new_error {
+    // Removing the only stack would leave nothing to check.
+    let is_only_stack = !source.has_other_stacks;
+    if is_only_stack || is_processed || has_new_error {
         return None;
     }
 
@@ -69,10 +74,13 @@ fn suspect<'s>(
     let file = source.files.last()?;
     let relative = stack.path_in_repository.clone()?;
 
+    // A file that Docker rejects may be meant for Docker Compose, unless its path says "stack" or "swarm".
     let may_be_for_compose = problems().any(is_rejection) && !mentions_swarm(&relative);
-    // `stack.staging.yml` has the services of production too, but is deployed by hand.
+    // A file whose services another stack has too is probably a leftover copy. `stack.staging.yml` is not: it has the
+    // services of production, but is deployed by hand.
     let names_environment = EnvironmentSet::named_in([&relative]) != EnvironmentSet::default();
     let is_leftover = !names_environment && checked.iter().any(|it| is_copy_of(stack, it));
+    // A spare file has a path that suggests development, a test or an example, as `shop.dev.yml` does.
     (is_spare(&relative) || may_be_for_compose || is_leftover).then_some(Suspect {
         file,
         relative,

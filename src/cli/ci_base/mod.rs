@@ -178,12 +178,14 @@ impl JobClone {
         self.shared_with(&history::commit_of(&self.root, &tip)?)
     }
 
-    /// Returns the last commit that the checkout shares with another one, and fetches what is missing for that.
+    /// Returns the merge base of the checked-out commit and another `commit`. CI clones are often shallow, so this
+    /// fetches the history that is missing.
     fn shared_with(&self, commit: &String) -> Option<String> {
         let known = history::commit_of(&self.root, commit);
         if known.as_ref() == Some(&self.head) {
             return known;
         }
+        // A parent of the checked-out commit is the merge base itself, so its recent history is enough.
         if self.parents.contains(commit) {
             return self.with_past(commit);
         }

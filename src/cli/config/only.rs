@@ -176,9 +176,11 @@ fn ask_for_values(names: BTreeSet<&String>) -> Option<String> {
     Some(format!("no value is known for {names}; export a value, or pass `--env-file`"))
 }
 
-/// Returns the unset and unknown variables that the printed services, their env files or the stack's objects use.
+/// Returns the variables that the output of `config --only` needs, and that are unset or known only to the deploy.
+/// `keys` are the selected services. Their env files count too, and so do top-level sections such as `networks`.
 fn variables_without_value<'a>(stack: &'a Stack, keys: &[&str]) -> BTreeSet<&'a String> {
     let unset = stack.variables.iter().filter(|it| !it.is_set && !it.has_default);
+    // Docker does not deploy `build` or an extension such as `x-defaults`, so their variables don't matter.
     let printed = unset.chain(stack.unknown_uses()).filter(|variable| match &variable.path[..] {
         [section, key, field, ..] if section == "services" => {
             keys.contains(&key.as_str()) && field != "build"

@@ -165,12 +165,15 @@ fn located(InvalidProject { span, message }: InvalidProject, sources: &Sources) 
     Error::usage(format!("{}:{line}:{column}: {message}", sources.get(span.source).name))
 }
 
-/// Fails if a file to write is an input, or exists and may not be replaced.
+/// Fails if a file that `convert` would write is one of its inputs, or exists and may not be replaced.
 fn check_targets(conversion: &Conversion, force: bool) -> Result<(), Error> {
     let inputs: Vec<_> =
         conversion.inputs.iter().filter_map(|it| fs::canonicalize(it).ok()).collect();
 
-    for file in conversion.files.iter().rev().filter(|it| it.path.symlink_metadata().is_ok()) {
+    // The stack file is the last, so in reverse order it is reported first.
+    let existing = conversion.files.iter().rev().filter(|it| it.path.symlink_metadata().is_ok());
+    for file in existing {
+        // `shown` is relative to the current directory, and so is empty for that directory itself.
         let name =
             path_for_display(Path::new(if file.shown.is_empty() { "." } else { &file.shown }));
         let problem = if fs::canonicalize(&file.path).is_ok_and(|it| inputs.contains(&it)) {
@@ -187,9 +190,12 @@ fn check_targets(conversion: &Conversion, force: bool) -> Result<(), Error> {
     Ok(())
 }
 
-/// Writes all files or none. The last is the stack file, and the others share a directory next to it.
+/// Writes all `files` or none. The last is the stack file, and the others share a directory next to it.
+///
+/// `originals` describes the files that the content comes from, whose permissions limit those of the new files.
 fn write_all(files: &[NewFile], originals: &[fs::Metadata]) -> Result<(), Error> {
-    let directory = files.iter().rev().nth(1).and_then(|it| it.path.parent());
+    let before_stack_file = files.iter().rev().nth(1);
+    let directory = before_stack_file.and_then(|it| it.path.parent());
     let created = directory.filter(|it| !it.is_dir());
     if let Some(path) = created {
         let path_shown = || Path::new(&files[0].shown).parent().unwrap_or(path).to_owned();

@@ -64,15 +64,18 @@ pub(super) fn check(draft: &DraftStackFile) -> Vec<DraftFinding> {
     findings
 }
 
-/// Returns a finding for each service that Traefik finds by the labels of its containers. The rule reports them only if
-/// it knows the nodes, which a conversion does not.
+/// Returns a finding for each service whose Traefik routes are only in the labels of its containers. In a swarm, those
+/// routes fail on a node without Traefik. The rule itself reports that only if it knows the nodes, which a conversion
+/// does not.
 fn container_routes(stack: &Stack) -> Vec<DraftFinding> {
     let Some(rule) = rules::lookup(CONTAINER_ROUTES) else { return Vec::new() };
     let table = traefik_routing_table(stack);
-    let routed = stack.services.iter().filter(|it| {
-        !is_traefik(it)
-            && table.routes_containers_of(&it.name)
-            && TraefikLabels::of(it).router().is_none()
+    let routed = stack.services.iter().filter(|service| {
+        let has_router_in_deploy_labels = || TraefikLabels::of(service).router().is_some();
+        // Traefik's own container is always on a node with Traefik.
+        !is_traefik(service)
+            && table.routes_containers_of(&service.name)
+            && !has_router_in_deploy_labels()
     });
     routed
         .map(|service| DraftFinding {
@@ -87,15 +90,19 @@ fn container_routes(stack: &Stack) -> Vec<DraftFinding> {
         .collect()
 }
 
-/// Tells whether a finding comes from the move to Swarm. Docker refuses the spans in `refused`.
+/// Tells whether the move from Compose to Swarm causes a finding in the converted file. `group` is that of its rule,
+/// and `refused` has the places for which Docker refuses the file.
 fn kind_of(finding: &Finding, group: Group, refused: &[Span]) -> DraftFindingKind {
     if finding.rule == REPEATED_JOB {
         return DraftFindingKind::RepeatedJob;
     }
+    // Even the warnings of these rules are about something that works only under Compose.
     if DIFFERENCES.contains(&finding.rule) {
         return DraftFindingKind::Difference;
     }
 
+    // Any other error is put down to the move, unless the project has it under Compose too, as with an exposed
+    // password. If Docker refuses the file at that place, the error blocks the move all the same.
     let is_under_compose_too =
         matches!(group, Group::Secrets | Group::Security) || finding.rule == UNSET_VARIABLE;
     let is_refused = || refused.iter().any(|span| span.contains(finding.span));

@@ -210,7 +210,7 @@ impl<'a> Comparer<'a> {
         inspect: Inspector,
     ) -> Result<ComparedStack, Error> {
         let NewSide { inputs, workspace, .. } = new;
-        let mut options = options(self.args, self.global, self.secret_files)?;
+        let mut options = comparison_options(self.args, self.global, self.secret_files)?;
 
         // First try a shortcut for a stack that a Git change does not touch, which avoids reading its old side.
         // `if_same` says how much the report tells about such a stack. `Compare`, which applies to a named stack and to
@@ -427,8 +427,8 @@ fn check_size(inputs: &DeployInputs) -> Result<(), Error> {
     Ok(())
 }
 
-/// Fails if `--assume` is invalid.
-fn options<'a>(
+/// Converts the command line of `diff` to the options for comparing a stack. Fails if `--assume` is invalid.
+fn comparison_options<'a>(
     args: &'a Arguments,
     global: &GlobalArgs,
     secret_files: &'a [PathBuf],
@@ -511,23 +511,28 @@ fn of_file(
     )
 }
 
-/// Returns the files of the old side. The `old` file replaces its counterpart among the `new` ones, so that both sides
-/// have the deploy's other files. The files of `-c` are a whole stack, so they have no counterpart.
+/// Returns the stack files of the old side of `diff OLD NEW`. `new` has all files that the deploy of `NEW` merges.
+///
+/// The `old` file replaces its counterpart among them, so that both sides have the deploy's other files, such as an
+/// override.
 fn old_files(old: PathBuf, new: &[PathBuf], args: &Arguments) -> Vec<PathBuf> {
+    // The files of `-c` are a whole stack, so none of them is the counterpart.
     if !args.stack.files.is_empty() {
         return vec![old];
     }
 
+    // The first argument is the old file. The counterpart is the file that a later argument names.
     let named: Vec<_> = args.sides.iter().skip(1).map(|it| full_path(it)).collect();
     let counterpart = new.iter().position(|it| named.contains(&full_path(it)));
-    // `diff /tmp/stack.yml shop` names no new file.
+    // `diff /tmp/stack.yml shop` names no new file, so look for one with the same file name.
     let counterpart =
         counterpart.or_else(|| new.iter().position(|it| it.file_name() == old.file_name()));
     let Some(index) = counterpart else { return vec![old] };
 
     let mut files = new.to_vec();
-    if new.iter().any(|it| full_path(it) == full_path(&old)) {
-        // `diff stack.yml override.yml` shows what the override adds.
+    let is_old_file_deployed = new.iter().any(|it| full_path(it) == full_path(&old));
+    if is_old_file_deployed {
+        // `diff stack.yml override.yml` shows what the override adds, so the old side is the deploy without it.
         if full_path(&new[index]) != full_path(&old) {
             files.remove(index);
         }

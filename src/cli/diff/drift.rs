@@ -65,7 +65,8 @@ pub(super) struct SwarmOverview {
 }
 
 impl SwarmOverview {
-    /// Returns `None` if the services of the swarm cannot be read.
+    /// Collects the state of the running swarm for `diff --live`, including its *troubles*: the services and managers
+    /// that need attention. Returns `None` if the services of the swarm cannot be read.
     pub(super) fn of(pairs: &[StackPair], args: &Arguments) -> Option<Self> {
         let running = running(pairs)?.clone();
         let snapshot = snapshot(pairs)?;
@@ -76,8 +77,10 @@ impl SwarmOverview {
         let mut troubles = troubles(&swarm, &running, &shared_paths);
         troubles.extend(of_managers(snapshot));
         let lost_workers = of_workers(snapshot).into_iter().collect();
+        // A trouble can quote a task's error, so each service has yet to be masked, unless `--show-secrets` is given.
         let services = running.services.keys().filter(|_| !args.stack.show_secrets);
         let unmasked = services.cloned().collect();
+        // With these options, the user asks whether the stacks may be deployed.
         let is_gate = args.new || args.fail_on.is_some();
         Some(Self {
             running,
@@ -220,8 +223,10 @@ impl SwarmOverview {
         differences
     }
 
-    /// Masks the troubles of the services that no comparison has covered. In the `undeclared` stacks and outside any stack,
-    /// plain words are public. The other stacks have files that Docker rejects, which prove nothing.
+    /// Masks private text in the messages about services that need attention (`troubles`), which can quote the errors
+    /// of tasks. This is for the services that no comparison with stack files has masked already.
+    ///
+    /// `undeclared` has the running stacks that have no stack file, each with its services.
     fn mask_other_troubles(&mut self, undeclared: &[(String, Vec<String>)]) {
         for (name, text) in
             self.troubles.iter_mut().filter(|(name, _)| self.unmasked.contains(name))
@@ -229,6 +234,8 @@ impl SwarmOverview {
             let stack = self.running.services[name].spec.labels.get(NAMESPACE_LABEL);
             let with_files = stack.filter(|stack| undeclared.iter().all(|(it, _)| it != *stack));
 
+            // Without stack files, there is nothing to check a word against, so plain words are shown. If a stack has
+            // files but was not compared, Docker rejects them, and they cannot show that a word is public.
             let origin =
                 if with_files.is_some() { TextOrigin::SwarmAndFiles } else { TextOrigin::Swarm };
             let mut private = PrivateText::new(origin, Arc::clone(&self.running.pieces));
@@ -254,6 +261,7 @@ impl SwarmOverview {
         troubled.for_each(|key| stack.forget_state(key));
     }
 
+    /// Adds the section "The swarm" to the report, with a row for each node, stack and service that needs attention.
     fn add_section(self, change: &mut ComparedChange, detail: Detail) {
         let mut section = ComparedStack::new(
             StackDescription::default(),
@@ -275,6 +283,7 @@ impl SwarmOverview {
                     .extend(self.running.unreadable_lists.networks.then(|| NO_NETWORKS.to_owned()));
             }
             Detail::Full if !section.rows.is_empty() => change.stacks.push(section),
+            // JSON has the same entries in `change.troubles`.
             Detail::Full | Detail::Json => {}
         }
     }

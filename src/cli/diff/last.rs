@@ -92,7 +92,7 @@ fn no_history(root: &Path) -> Error {
 }
 
 impl HistoryReview<'_> {
-    /// Gives the search the inputs of today's stacks.
+    /// Tells the search of `diff --last` which files today's stacks read, so that it finds the commits that edit them.
     ///
     /// Fails where `diff HEAD` does, as for a mistyped `--env-file`. Any later error is then about one commit.
     fn start_with_current_stacks(&mut self, projects: &mut OpenProjects) -> Result<(), Error> {
@@ -105,6 +105,7 @@ impl HistoryReview<'_> {
         let is_named = !self.args.sides.is_empty()
             || !self.args.stack.files.is_empty()
             || self.args.stack.name.is_some();
+        // A deploy command for which no stack was found only concerns a run that covers the whole repository.
         if !is_named && projects.current_dir == self.root {
             self.search.count_unfollowed_deploys(
                 projects.project_containing(&self.root, SearchDepth::Whole)?,
@@ -235,7 +236,10 @@ impl HistoryReview<'_> {
         }
     }
 
+    /// Returns the row of `diff --last` for one commit: the verdict on its change, or why it could not be compared.
     fn row(&self, step: CommitChanges, compared: Result<ComparedChange, Error>) -> CommitVerdict {
+        // The subject and the error can contain secrets. The empty list gives a mask that is tied to no stack, and
+        // `None` masks nothing.
         let mask = mask_of((!self.args.stack.show_secrets).then_some(&[]));
         let CommitChanges { commit, subject, .. } = step;
         let subject = mask.prose(&subject);
@@ -245,6 +249,7 @@ impl HistoryReview<'_> {
                 subject,
                 commits::assess(change, ReportOptions::new(self.args.policy())),
             ),
+            // This kind of error carries no message.
             Err(Error::Told) => CommitVerdict::unread(
                 commit,
                 subject,

@@ -62,7 +62,10 @@ pub(super) fn pairs(
     Ok((pairs, UnattributedChange { findings: change.loose, ..rest }))
 }
 
-/// Pairs the changed files that look like stack files, but belong to no stack, with their versions in the revision `name`.
+/// Pairs the changed files that look like stack files, but belong to no stack, with their versions in the revision
+/// `name`. Each pair comes with how likely it is that the file is deployed after all.
+///
+/// `unfollowed` has the parts of deploy scripts that could not be read.
 fn skipped_pairs(
     change: &RepositoryChange,
     unfollowed: &Gaps,
@@ -72,7 +75,7 @@ fn skipped_pairs(
     let Some(base) = change.files() else { return Vec::new() };
     let files = change.gaps.each().filter(|(kind, _)| *kind == GapKind::ChangedFiles);
     let possible = files.map(|(_, file)| (&file.name, DeployLikelihood::Possible));
-    // A command that could not be followed might deploy a local file too.
+    // A local file seems to be for Docker Compose only, but a command that could not be followed might deploy it.
     let has_unread_command =
         unfollowed.iter().chain(change.gaps.iter()).any(|(kind, _)| kind == GapKind::UnreadParts);
     let of_local =
@@ -214,7 +217,8 @@ fn judge_and_pair(
     pairs
 }
 
-/// Returns the edited files below `directory` that none of the `pairs` covers.
+/// Returns what `diff` lists as not checked: the edited files below `directory` that none of the compared `pairs`
+/// covers, and the gaps that the `change` itself has.
 fn gaps_of_change(
     change: &RepositoryChange,
     pairs: &[StackPair],
@@ -222,7 +226,8 @@ fn gaps_of_change(
     projects: &mut OpenProjects,
 ) -> Result<Gaps, Error> {
     let mut skipped = projects.left_out(directory)?;
-    // "No changes" must not seem to cover the edit of a file that was taken for one of Compose.
+    // If no stack is touched, the report says "No changes". It must then also name the edited files that were skipped
+    // as Compose files or for lack of Swarm keys, or it would seem to cover them.
     let touches_nothing = change.relations.iter().all(|it| *it < ChangeProximity::Touched);
     let is_listed = |file: &SkippedFile| {
         check::is_worth_naming(file, &projects.texts.checkout)
@@ -277,9 +282,11 @@ fn old_side<'a>(
 /// includes commits that the branch lacks.
 fn bases(root: &Path, name: &str, global: &GlobalArgs) -> Result<Vec<String>, Error> {
     let start = history::start_of_range(root, name).map_err(Error::usage)?;
+    // During a merge, the commits that are being merged are bases too.
     if start == "HEAD" {
         return Ok(history::parents(root));
     }
+    // As in Git, `main...HEAD` starts where the branch left `main`.
     if name.contains("...") {
         return history::merge_bases(root, start).map_err(Error::usage);
     }

@@ -64,10 +64,11 @@ fn only_deploy(pairs: &[StackPair]) -> Result<&StackDeploy, Error> {
     pairs.iter().find_map(|it| it.new.as_ref()).ok_or_else(needs_swarm)
 }
 
-/// Fails if the deploy command names another manager than the compared one. A context that this machine lacks proves
-/// nothing.
+/// Fails if the repository's deploy command names another manager than the one that `diff --script` compares with. The
+/// script would then deploy to the wrong swarm.
 fn check_destination(deploy: &StackDeploy, args: &Arguments) -> Result<(), Error> {
-    // Behind `ssh`, this run is on the manager, and reaches it by another address than the command that starts it.
+    // If the deploy command itself runs `diff --script` through `ssh`, this run is on the manager, and reaches it by
+    // another address than that command does.
     if deploy.is_deployed_by_script()
         && deploy.source.routes.iter().any(|it| it.ssh_address.is_some())
     {
@@ -75,6 +76,7 @@ fn check_destination(deploy: &StackDeploy, args: &Arguments) -> Result<(), Error
     }
 
     let engine = &args.live.engine;
+    // A placeholder for an unknown host or context names no particular swarm, and neither does `default`.
     let named = deploy.source.method.swarm.as_deref().filter(|it| !it.has_placeholder());
     let (option, value) = match named {
         Some(SwarmSelection { host: Some(host), .. }) => ("--host", host),
@@ -83,10 +85,11 @@ fn check_destination(deploy: &StackDeploy, args: &Arguments) -> Result<(), Error
         }
         _ => return Ok(()),
     };
-    let own =
+    let destination =
         named.and_then(|it| engine.client.target(it.host.as_deref(), it.context.as_deref()).ok());
     let compared = engine.target()?.to_string();
-    if own.is_none_or(|it| it.to_string() == compared) {
+    // A destination that cannot be resolved, such as a context that this machine lacks, proves nothing.
+    if destination.is_none_or(|it| it.to_string() == compared) {
         return Ok(());
     }
     Err(Error::usage(format!(
@@ -137,7 +140,10 @@ pub(super) struct ScriptFile<'a> {
 }
 
 impl<'a> ScriptFile<'a> {
-    /// Records what is about to be reviewed. Fails if these `sides` or this shell are not those of one deploy.
+    /// Records the state that is about to be reviewed, for the deploy script that `diff --script` will write to `path`.
+    ///
+    /// Fails unless the `sides` compare one stack with its own running swarm, or if this shell has other variables than
+    /// the real deploy.
     pub(super) fn prepare(
         path: &'a Path,
         sides: &mut Sides,
@@ -146,12 +152,13 @@ impl<'a> ScriptFile<'a> {
         let deploy = only_deploy(&sides.pairs)?;
         check_destination(deploy, args)?;
 
+        // Checking the variables needs no nodes. The shell may be that of any environment that the swarm might run.
         let mut offline = deploy.without_nodes();
         offline.swarm.other_environments.clone_from(&deploy.swarm.other_environments);
         let mut inputs = offline.read()?;
         let stack = inputs.load();
-        if let Some(sign) = inputs.outside_deploy(&stack) {
-            return Err(refusal(path, &explain(&sign)));
+        if let Some(mismatch) = inputs.outside_deploy(&stack) {
+            return Err(refusal(path, &explain(&mismatch)));
         }
         inputs.require_readable_values()?;
         Ok(Self {

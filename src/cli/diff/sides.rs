@@ -270,7 +270,8 @@ fn against_swarm(
     })
 }
 
-/// Splits the arguments into the old stack file, if there is one, and the words for the new side.
+/// Splits the positional arguments of `diff` into the old stack file, if there is one, and the words that choose the
+/// stacks of the new side.
 fn split_words(args: &Arguments) -> Result<(Option<&Path>, &[PathBuf]), Error> {
     if let Some(PathSide::OldFile(path)) = &args.path_side {
         return Ok((Some(path), &[]));
@@ -282,11 +283,16 @@ fn split_words(args: &Arguments) -> Result<(Option<&Path>, &[PathBuf]), Error> {
     }
 
     let has_old = has_old || args.live.live;
-    match (args.sides.as_slice(), args.stack.files.is_empty()) {
-        ([old], false) if !has_old && old.is_file() => Ok((Some(old), &[])),
-        (words @ ([] | [_]), _) => Ok((None, words)),
-        (words, true) if args.git.is_some() && args.changed => Ok((None, words)),
-        ([old, new @ ..], true) if !has_old => Ok((Some(old), new)),
+    let has_c_option = !args.stack.files.is_empty();
+    match args.sides.as_slice() {
+        // `diff old.yml -c new.yml`
+        [old] if has_c_option && !has_old && old.is_file() => Ok((Some(old), &[])),
+        // `diff --live` or `diff --live shop`
+        words @ ([] | [_]) => Ok((None, words)),
+        // `diff --git main --changed shop blog`
+        words if !has_c_option && args.git.is_some() && args.changed => Ok((None, words)),
+        // `diff old.yml new.yml`
+        [old, new @ ..] if !has_c_option && !has_old => Ok((Some(old), new)),
         _ => Err(Error::usage(
             "pass 2 stack files, or 1 with `--git REVISION`, `--snapshot FILE` or `--live`",
         )),

@@ -20,23 +20,27 @@ struct Conflict {
     severity: Severity,
 }
 
-/// Divides the `confirmed` deploys into groups to which a common inventory adds no conflict beyond those of the deploys
-/// as they are `found` today. Stacks that one run deploys stay together. After `most` groups, the rest form the last.
+/// Divides the `confirmed` deploys into groups that can each share a swarm, so that `init` can propose an inventory for
+/// each. For example, two stacks that publish the same port go into different groups.
+///
+/// Conflicts that are already reported for the deploys as they are `found` today don't count. Stacks that one run of a
+/// script deploys stay together. After `most` groups, the rest form the last.
 pub(super) fn separate(
     found: &[StackDeploy],
     confirmed: Vec<StackDeploy>,
     folder: &Path,
     most: usize,
 ) -> Vec<Vec<StackDeploy>> {
-    let known = conflicts(found.to_vec(), Workspace::disk());
+    let known = find_conflicts(found.to_vec(), Workspace::disk());
     let mut groups = Vec::new();
     let mut rest = confirmed;
     while rest.len() > 1 && groups.len() < most {
         let mut group = std::mem::take(&mut rest);
-        // A finding names only the first rival, so further conflicts can appear once that has left.
+        // Move conflicting stacks back to `rest` until none is left. A finding names only the first stack that it
+        // conflicts with, so further conflicts can appear once that has left.
         loop {
             let on_one_swarm = conflicts_on_one_swarm(&group, folder);
-            let leaving = later_rivals(&group, on_one_swarm.difference(&known));
+            let leaving = must_leave_group(&group, on_one_swarm.difference(&known));
             if !leaving.contains(&true) {
                 break;
             }
@@ -49,8 +53,11 @@ pub(super) fn separate(
     groups
 }
 
-/// Returns for each deploy whether it has to leave, because its run conflicts with an earlier one that stays.
-fn later_rivals<'a>(
+/// Returns for each of the `deploys` whether it has to move to another swarm to resolve the `conflicts`.
+///
+/// A *run* is a set of stacks that scripts deploy together, so it moves as a whole. Of the runs in a conflict, the
+/// first stays, and the others leave.
+fn must_leave_group<'a>(
     deploys: &[StackDeploy],
     conflicts: impl Iterator<Item = &'a Conflict>,
 ) -> Vec<bool> {
@@ -75,10 +82,12 @@ fn conflicts_on_one_swarm(deploys: &[StackDeploy], folder: &Path) -> BTreeSet<Co
     for deploy in &mut deploys {
         deploy.swarm.nodes = Some(folder.join("nodes.yml"));
     }
-    conflicts(deploys, workspace)
+    find_conflicts(deploys, workspace)
 }
 
-fn conflicts(chosen: Vec<StackDeploy>, workspace: Workspace) -> BTreeSet<Conflict> {
+/// Checks the `chosen` stacks together, and returns the errors and warnings about something that several of them claim,
+/// such as a published port.
+fn find_conflicts(chosen: Vec<StackDeploy>, workspace: Workspace) -> BTreeSet<Conflict> {
     let mut stacks = StacksToCheck { chosen, others: Vec::new(), baselines: Vec::new(), workspace };
     let report = stacks.report(|_| true, ReportOptions::default());
 

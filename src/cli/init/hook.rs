@@ -103,7 +103,8 @@ fn steps_for_new(path: &str) -> String {
     format!("{preparation}Add this to the new file {path}:\n\n{}\n{}", script(), activation(path))
 }
 
-/// The line goes first, because a hook often ends with `exec` or `exit`.
+/// Tells the user how to make an existing `pre-commit` hook with this `text` run swarm-plan. The new line goes first,
+/// because a hook often ends with `exec` or `exit`.
 fn steps_for_existing(text: &str, hook: &CommitHook) -> String {
     let path = shown(hook.path.clone());
     let interpreter = text.lines().next().and_then(|it| it.strip_prefix("#!"));

@@ -49,11 +49,15 @@ impl HookManager {
     }
 }
 
+/// Describes how to add swarm-plan to Husky's `pre-commit` script, or returns `None` if the repository doesn't use
+/// Husky.
 fn husky(hook: &CommitHook) -> Option<HookManager> {
     let in_root = hook.path.strip_prefix(&hook.root).ok();
     let folder = husky_folder(hook, in_root)?;
     let file = folder.join("pre-commit");
 
+    // Before version 9, Husky is set up with `husky install`, and Git runs the script directly, so that it has to be
+    // executable. Later versions have a wrapper in the subfolder `_`.
     let is_old_package =
         |directory: &Path| prepare_script(&package(hook, directory)).contains("husky install");
     let is_before_9 = in_root == Some(&*file) || folder.ancestors().skip(1).any(is_old_package);
@@ -79,17 +83,20 @@ fn husky(hook: &CommitHook) -> Option<HookManager> {
     })
 }
 
-/// Returns the folder of Husky's scripts, if the repository uses Husky. `in_root` is the path of Git's hook.
+/// Returns the folder of Husky's scripts, if the repository uses Husky. `in_root` is the path of Git's hook, relative
+/// to the root of the repository.
 fn husky_folder(hook: &CommitHook, in_root: Option<&Path>) -> Option<PathBuf> {
     // Husky sets `core.hooksPath` to `FOLDER/_`, or to `FOLDER` before version 9.
     let active = match in_root.and_then(Path::parent) {
         Some(hooks) if hooks.ends_with("_") => hooks.parent(),
         hooks => hooks.filter(|it| it.ends_with(HUSKY_FOLDER)),
     };
+    // A `_` directly in the root leaves an empty path, which is no folder of Husky's.
     if let Some(folder) = active.filter(|it| it.file_name().is_some()) {
         return Some(folder.to_owned());
     }
 
+    // Husky is not active in this clone, so look for the folder that it will use after `npm install`.
     let root_package = package(hook, Path::new(""));
     let prepare = prepare_script(&root_package);
     if let Some(folder) = husky_argument(prepare) {
@@ -99,7 +106,7 @@ fn husky_folder(hook: &CommitHook, in_root: Option<&Path>) -> Option<PathBuf> {
         return Some(HUSKY_FOLDER.into());
     }
 
-    // Version 4 has its hooks under the key `husky`, and leaves a hook of the user alone.
+    // Version 4 doesn't count: it has its hooks under the key `husky` of `package.json`, and leaves a plain hook alone.
     let is_dependency =
         root_package["devDependencies"]["husky"].is_string() && root_package["husky"].is_null();
     husky_subfolder(hook).or_else(|| is_dependency.then(|| HUSKY_FOLDER.into()))
@@ -152,6 +159,8 @@ fn prepare_script(package: &serde_json::Value) -> &str {
     package["scripts"]["prepare"].as_str().unwrap_or_default()
 }
 
+/// Describes how to add swarm-plan to the configuration of the pre-commit framework, or returns `None` if the
+/// repository has none. `script` is the text of Git's current hook, which shows whether the framework is installed.
 fn pre_commit(hook: &CommitHook, script: &str) -> Option<HookManager> {
     const FILE: &str = ".pre-commit-config.yaml";
     let text = hook.file(FILE)?;
@@ -208,6 +217,8 @@ fn has_pre_commit_entry(text: &str) -> bool {
     })
 }
 
+/// Describes how to add swarm-plan to Lefthook's configuration, or returns `None` if the repository has none. `script`
+/// is the text of Git's current hook.
 fn lefthook(hook: &CommitHook, script: &str) -> Option<HookManager> {
     const NAMES: [&str; 5] =
         ["lefthook", ".lefthook", ".config/lefthook", "lefthook-local", ".lefthook-local"];
@@ -248,6 +259,7 @@ fn lefthook(hook: &CommitHook, script: &str) -> Option<HookManager> {
         install_command: if is_from_npm { "npx lefthook install" } else { "lefthook install" }
             .to_owned(),
         caveat: hook.has_custom_folder.then_some(NEEDS_USUAL_FOLDER),
+        // The hook that Lefthook generates has a function of this name.
         is_installed: script.contains("call_lefthook"),
         finds_npm_programs: false,
     })

@@ -33,13 +33,18 @@ pub(super) struct SwarmInventory {
 }
 
 impl ProposedInventories {
-    /// Takes the deploys below `folder` as they are `found` today, and as they will be once the list is `confirmed`.
+    /// Proposes the node inventories for the stacks below `folder`: one `nodes.yml` for all, unless they would conflict
+    /// on one swarm.
+    ///
+    /// `found` has the deploys as they are today, and `confirmed` as they will be once the user uncomments the stack
+    /// list that `init` writes.
     pub(super) fn of(
         mut found: Vec<StackDeploy>,
         confirmed: Vec<StackDeploy>,
         folder: &Path,
     ) -> Self {
         let workspace = Workspace::disk();
+        // Stacks are only divided by their conflicts if the user has not described any nodes yet.
         let has_inventory = found.iter().any(|it| it.swarm.nodes.is_some());
         let mut swarms = if has_inventory {
             Vec::new()
@@ -51,6 +56,7 @@ impl ProposedInventories {
         if swarms.len() < 2 {
             let nodes = proposed_nodes(&found, &workspace).inventory();
             common = Some(mark_as_assumed(&NODES.replace("nodes: {}\n", &nodes)));
+            // Even without conflicts, the repository can show several swarms. Each gets an inventory of its own too.
             swarms = swarms_without_inventory(&mut found, &workspace);
         }
 
@@ -90,12 +96,15 @@ impl ProposedInventories {
 }
 
 impl SwarmInventory {
+    /// Proposes an inventory such as `staging-nodes.yml` for the `deploys` of one swarm. Its name avoids the
+    /// `taken_names`, and is added to them.
     fn of(
         deploys: &[StackDeploy],
         taken_names: &mut BTreeSet<String>,
         workspace: &Workspace,
     ) -> Self {
-        // An environment such as `staging` makes a good name, but the path of a stack file does not.
+        // A qualifier tells deploys of the same name apart. One such as `staging` makes a good file name, but the path
+        // of a stack file does not.
         let mut qualifiers =
             deploys.iter().filter_map(|it| Some(it.source.qualifier.clone()?.text));
         let title = qualifiers

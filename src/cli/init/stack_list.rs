@@ -98,21 +98,21 @@ impl StackList<'_> {
         !self.is_complete && matches!(stack.from, Origin::Deployed { .. })
     }
 
-    /// Returns the lines of the entry for a stack.
+    /// Returns the lines of the `[[stacks]]` entry that `init` proposes for a stack.
     fn keys(&self, stack: &StackDefinition, deploy: &StackDeploy) -> Vec<String> {
+        // If the stack's deploy command is still read, the entry must not repeat what the command says, because it
+        // would override later edits of the script.
         let keeps_command = self.keeps_command(stack);
         let mut keys = self.name_and_files(stack);
-        // Env files also match each of several entries for one stack with its command.
-        if !stack.env_files.is_empty() && (!keeps_command || deploy.source.qualifier.is_some()) {
+        // If several deploys have this name, the env files are needed to match each entry with its command.
+        let has_namesake = deploy.source.qualifier.is_some();
+        if !stack.env_files.is_empty() && (!keeps_command || has_namesake) {
             keys.push(format!("env-files = {}", self.paths(&stack.env_files)));
         }
         if !keeps_command {
             keys.extend(flags(&deploy.source.method));
-            let rewriter = deploy.source.rendering.rewritten_by.as_ref().or(deploy
-                .source
-                .unknown
-                .steps
-                .first());
+            let first_unknown_program = deploy.source.unknown.steps.first();
+            let rewriter = deploy.source.rendering.rewritten_by.as_ref().or(first_unknown_program);
             keys.extend(rewriter.map(|it| format!("rewritten-by = {}", string(it))));
         }
         keys

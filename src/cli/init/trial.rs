@@ -55,6 +55,8 @@ impl SettingsTrial {
         self.deploys.into_iter().map(|(_, it)| it).collect()
     }
 
+    /// Runs the rules on the deploys, and records their errors, warnings and unreadable inputs in `errors`, for
+    /// comparison with a trial of other settings.
     fn check(&mut self, workspace: Workspace) {
         let chosen = self.deploys.iter().map(|(_, it)| it.clone()).collect();
         let mut stacks =

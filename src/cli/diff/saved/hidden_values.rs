@@ -49,13 +49,18 @@ impl HiddenValuesHash {
         Ok(Self { pbkdf2_sha256: hash(&salt, [values.masked, sent].concat()), salt, covers })
     }
 
-    /// Says how the current `values` differ from the hashed ones, if they do.
+    /// Returns a message if the current `values` differ from those that were hashed when `diff --output` saved the
+    /// changes for review. There is one hash for all values, so the message can only list those that might have
+    /// changed.
     pub(super) fn difference(&self, values: HiddenValues) -> Option<String> {
         let mut suspects = Vec::new();
+        // If the hash covers no new object, a mismatch can only come from a masked value, even if none is left.
         if !values.masked.is_empty() || self.covers.is_empty() {
             suspects.push("a hidden value".to_owned());
         }
 
+        // Hash the same values in the same order: the masked ones, then the parts of new objects that `covers` names,
+        // such as `content of config shop_site`.
         let mut hashed = values.masked;
         let mut sent = values.sent.into_iter();
         for covered in &self.covers {

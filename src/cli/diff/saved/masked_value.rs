@@ -96,7 +96,8 @@ impl MaskMeaning {
     }
 }
 
-/// Whether a text starts with the first of the `segments`, has the others in order, and ends with the last.
+/// Whether a text matches a pattern that has a wildcard between each two `segments`, like the glob `first*middle*last`.
+/// Within a segment, `None` matches any one character.
 fn has_segments(text: &[char], segments: &[Vec<Option<char>>]) -> bool {
     let is_at = |segment: &[Option<char>], at: usize| {
         let place = text.get(at..at + segment.len());
@@ -105,6 +106,7 @@ fn has_segments(text: &[char], segments: &[Vec<Option<char>>]) -> bool {
         })
     };
     let [first, middle @ .., last] = segments else {
+        // A single segment has no wildcard, so it must match the whole text.
         return segments.iter().all(|only| only.len() == text.len() && is_at(only, 0));
     };
 

@@ -103,12 +103,14 @@ pub(super) fn check_and_save(
     Ok(true)
 }
 
-/// Returns the text to save: the masked `document`, with a hash of the new values that it does not show, if there are any.
+/// Returns the text that `diff --output` saves: the masked `document`, with a hash of the new values that it does not
+/// show, if there are any. All masks look alike, so `--check` needs the hash to notice a changed secret.
 fn with_hash_of_hidden_values(document: &CurrentDocuments) -> io::Result<String> {
     let mut masked: Value = serde_json::from_str(&document.masked)?;
 
-    // A later `--check` collects the values in the same way.
-    let mut comparison = SavedComparison::new(true);
+    // Comparing the document with itself collects its hidden values, in the same way as a later `--check` does.
+    let has_hash = true;
+    let mut comparison = SavedComparison::new(has_hash);
     differences(
         &Counterparts { saved: &masked, masked: &masked, unmasked: &document.unmasked },
         &mut comparison,
@@ -261,7 +263,8 @@ pub(super) fn unmasked<'a>(reviewed: &ReviewedComparison<'a>) -> ReviewedCompari
     }
 }
 
-/// Returns the documents with the changes of some stacks.
+/// Converts the changes of the `stacks` to JSON twice: with masked secrets, as `--output` saves them, and with the real
+/// values, which are only compared and hashed.
 fn render(stacks: CurrentChanges, shape: JsonShape) -> Result<CurrentDocuments, Error> {
     let text = |stacks| {
         let mut out = NoColor::new(Vec::new());
@@ -272,11 +275,13 @@ fn render(stacks: CurrentChanges, shape: JsonShape) -> Result<CurrentDocuments, 
 
     let mut unmasked: Value =
         serde_json::from_str(&text(stacks.unmasked)?).map_err(io::Error::from)?;
+    // The document has either a list of stacks, or the changes of a single stack at its top level.
     let diffs: Vec<&mut Value> = if unmasked["stacks"].is_array() {
         items(&mut unmasked, "stacks").map(|it| &mut it["diff"]).collect()
     } else {
         vec![&mut unmasked]
     };
+    // The changes only name the objects that a deploy creates, so add their contents and settings for the hash.
     for (diff, new_objects) in diffs.into_iter().zip(stacks.new_objects) {
         new_objects.add_to(diff);
     }

@@ -42,9 +42,11 @@ pub(super) fn items<'a>(object: &'a mut Value, key: &str) -> impl Iterator<Item 
     object.get_mut(key).and_then(Value::as_array_mut).into_iter().flatten()
 }
 
+/// Returns the content and the settings that a deploy sends for the object that a `change` creates. The saved changes
+/// only name that object, so their hash covers these parts. A part with an unknown value is left out.
 fn sent_parts(change: &Change, specs: &Specs) -> SentParts {
-    // If a proxy hides the list of these objects, the outcome is unknown. An existing object isn't new, but its outcome
-    // can be unknown too. It then has fields.
+    // If a socket proxy hides the list of these objects, the outcome is unknown, and the object may be new. An existing
+    // object can have an unknown outcome too, but its change then lists fields.
     let may_be_new = change.outcome == Outcome::Unknown && change.fields.is_empty();
     if change.outcome != Outcome::Create && !may_be_new {
         return SentParts::default();
@@ -74,14 +76,15 @@ fn sent_parts(change: &Change, specs: &Specs) -> SentParts {
     }
 }
 
-/// Returns the spec of a service as its stack files give it, or `None` if it lacks an unknown value.
+/// Returns the spec of a new service as JSON, for the hash that `diff --output` saves and `diff --check` verifies.
+/// Returns `None` if the spec is incomplete, because one of its values is known only to the deploy.
 fn service_settings(spec: &ServiceSpec, specs: &Specs) -> Option<Value> {
     if specs.facts.of(spec).as_written().is_some_and(|it| !it.parts.is_empty()) {
         return None;
     }
 
-    // A registry adds the digest and the platforms, and only one of the two jobs might ask it. A label has the image as
-    // it is written.
+    // A registry adds the digest and the platforms, and only one of those two runs might ask it. The image still
+    // counts, because a label has it as it is written.
     let mut settings = json!(spec);
     for (parent, key) in
         [("/TaskTemplate/ContainerSpec", "Image"), ("/TaskTemplate/Placement", "Platforms")]
