@@ -60,7 +60,10 @@ impl PrintedStackMask {
         }
     }
 
-    /// Masks the document of `specs`. `private_configs` are the names of the configs whose files Git ignores.
+    /// Masks the JSON `document` that `swarm-plan specs` prints: the content of every secret and of each config that
+    /// may be confidential, and the secrets in all other strings.
+    ///
+    /// `private_configs` are the names of the configs whose files Git ignores.
     pub(super) fn hide_in_specs(
         &self,
         document: &mut Value,
@@ -69,8 +72,10 @@ impl PrintedStackMask {
     ) {
         let secrets = specs.secrets.iter().map(|it| ("secrets", &it.name));
         let configs = specs.configs.iter().filter(|config| {
+            // The same file can be the source of both a secret and a config.
+            let repeats_secret = || specs.secrets.iter().any(|it| it.data == config.data);
             private_configs.contains(&config.name)
-                || specs.secrets.iter().any(|it| it.data == config.data)
+                || repeats_secret()
                 || self.may_have_secret(&config.name, &config.data)
         });
         for (section, name) in secrets.chain(configs.map(|it| ("configs", &it.name))) {
@@ -81,13 +86,16 @@ impl PrintedStackMask {
         self.hide_in_strings(document, "", 0);
     }
 
-    /// Masks the strings below a `key` at this `depth` of the document, before JSON escapes them.
+    /// Masks the secrets in all strings of a JSON `value`, which is under `key` at this `depth` of the document. In the
+    /// printed JSON, escapes could keep a secret from being recognized.
     fn hide_in_strings(&self, value: &mut Value, key: &str, depth: usize) {
         match value {
-            // The content of a config or a secret has been dealt with. A label can be called `Data` too.
+            // `hide_in_specs` decides on `configs.NAME.Data` and `secrets.NAME.Data`. The depth tells these from a
+            // label called `Data`.
             Value::String(_) if key == "Data" && depth == DEPTH_OF_CONTENT => {}
             Value::String(text) => {
                 *text = match text.split_once('=').filter(|_| key == "Env") {
+                    // A value from an env file that Git ignores is hidden, whatever it looks like.
                     Some((name, value)) if self.is_ignored(name, value) => format!("{name}={MASK}"),
                     _ => self.text(text),
                 };
@@ -99,6 +107,7 @@ impl PrintedStackMask {
             }
             Value::Object(fields) => {
                 fields.iter_mut().for_each(|(name, it)| self.hide_in_strings(it, name, depth + 1));
+                // The user chooses the keys of maps such as `Labels`, so a key can contain a secret too.
                 if MAPS_WITH_OWN_KEYS.contains(&key) {
                     let labels = std::mem::take(fields).into_iter();
                     *fields = labels.map(|(name, it)| (self.text(&name), it)).collect();
@@ -125,13 +134,15 @@ impl PrintedStackMask {
     }
 }
 
-/// Names the variables on standard error that the printed `stack` lacks, although they are among those `of_deploy`.
+/// Warns that the printed `stack` lacks the values of variables that are only set at deploy time, as by
+/// `export TAG=$(git rev-parse HEAD)` in the deploy script. `of_deploy` describes those variables.
 pub(super) fn name_missing_values(
     of_deploy: &DeployTimeVariables,
     inputs: &DeployInputs,
     stack: &Stack,
 ) {
     let entries = stack.services.iter().flat_map(|it| &it.environment);
+    // An entry without a value, as in `environment: [TAG]`, uses the variable of that name.
     let bare = entries.filter(|it| it.value.is_none()).map(|it| &it.name.value);
     let used: BTreeSet<_> = stack.variables.iter().map(|it| &it.name).chain(bare).collect();
     let missing: Vec<_> = used
@@ -142,6 +153,7 @@ pub(super) fn name_missing_values(
         return;
     }
 
+    // A variable that the deploy is not known to set by name can still come from an env file that only the server has.
     let sets =
         if missing.iter().all(|it| of_deploy.names.contains(*it)) { "sets" } else { "might set" };
     complain(&format!(

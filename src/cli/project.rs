@@ -85,7 +85,8 @@ impl<'a> OpenProjects<'a> {
         Self::of(Checkout::WorkTree, global)
     }
 
-    /// Like [`Self::new`], for any tree.
+    /// Starts with no repository open. Files will be read from `checkout`, which is the work tree or a Git revision.
+    /// Fails if the current directory does not exist.
     pub(super) fn of(checkout: Checkout, global: &'a GlobalArgs) -> Result<Self, Error> {
         let here = deploy::directory_of(None)?;
         let named_settings = global.settings.as_ref().map(std::path::absolute).transpose()?;
@@ -177,7 +178,8 @@ impl<'a> OpenProjects<'a> {
             .is_ok_and(|it| is_repository(&discovery::root_of(&it, &self.disk), &self.disk))
     }
 
-    /// Returns the repository that contains an absolute directory.
+    /// Returns the repository that contains an absolute directory, with the stacks that a search of this `reach` finds.
+    /// The result of an earlier search is reused if that went far enough.
     pub(super) fn project_containing(
         &mut self,
         folder: &Path,
@@ -185,14 +187,14 @@ impl<'a> OpenProjects<'a> {
     ) -> Result<&mut Project, Error> {
         let root = discovery::root_of(folder, &self.disk);
         let known = self.by_root.get(root.as_os_str());
-        if known
-            .is_none_or(|it| !it.covers(folder) || (reach == SearchDepth::Whole && !it.is_whole()))
-        {
-            // Limit the first search to its directory. A second directory suggests that more
-            // follow.
-            let is_one = reach == SearchDepth::Near && known.is_none();
-            let asked = if is_one { folder.strip_prefix(&root).ok() } else { None };
-            let project = self.search(&root, asked, reach)?;
+        let is_searched_enough = known
+            .is_some_and(|it| it.covers(folder) && (reach != SearchDepth::Whole || it.is_whole()));
+        if !is_searched_enough {
+            // Limit the first search to its directory. A second directory suggests that more follow, so then the search
+            // is for the stacks of all directories.
+            let is_limited = reach == SearchDepth::Near && known.is_none();
+            let only_folder = if is_limited { folder.strip_prefix(&root).ok() } else { None };
+            let project = self.search(&root, only_folder, reach)?;
             self.by_root.insert(root.clone().into(), Box::new(project));
         }
 
@@ -300,6 +302,8 @@ impl<'a> OpenProjects<'a> {
         self.deploy_of(root, stack, None)
     }
 
+    /// Builds the deploy of a `stack` of the repository at `root`, with the settings and the inventory that apply to
+    /// its first file. `index` is its position among the stacks of the repository, if the caller knows that.
     fn deploy_of(
         &mut self,
         root: &Path,
@@ -309,6 +313,7 @@ impl<'a> OpenProjects<'a> {
         let first = stack.files.first().map(|it| root.join(it));
         let directory = deploy::directory_of(first.as_deref())?;
         let configuration = self.configuration(&directory)?;
+        // If these settings list the stack, a missing file is reported as a mistake in their entry.
         if let Some(ProjectSettings { file, .. }) = configuration.as_deref()
             && let Origin::Settings { path, line } = &stack.from
             && file.path == root.join(path)
@@ -317,6 +322,8 @@ impl<'a> OpenProjects<'a> {
         }
 
         let project = self.by_root.entry(root.into()).or_default();
+        // Stacks that differ only in their targets or variables are equal, and the project tells them apart by their
+        // address. So pass its own stack instead of a copy.
         let stack = index.map_or(stack, |it| &project.stacks[it]);
         let deploy = StackDeploy::found(project, stack, configuration.as_deref());
         let deploy = deploy.map_paths(deploy::relativize_path);
@@ -403,12 +410,13 @@ impl<'a> OpenProjects<'a> {
         deploys
     }
 
-    /// Returns the stacks that were found near the `chosen` ones and share a file with them. Outside a repository,
-    /// [`Self::others`] leaves these out.
+    /// Returns the other stacks that were found near the `chosen` ones and share a file with them. `check` needs them
+    /// because a fix in that file affects them too, and [`Self::others`] leaves them out outside a repository.
     pub(super) fn nearby_sharing_files(&mut self, chosen: &[StackDeploy]) -> Vec<StackDeploy> {
         let roots: BTreeSet<_> = chosen.iter().map(|it| &it.source.root).collect();
         let mut nearby = Vec::new();
         for root in roots {
+            // If the whole tree was searched, `others` already returns all of its stacks.
             let partial = self.by_root.get(root.as_os_str()).filter(|it| !it.is_whole());
             let count = partial.map_or(0, |it| it.stacks.len());
             nearby.extend(self.readable_deploys(root, (0..count).collect()));
@@ -524,11 +532,13 @@ fn unreadable_settings(failure: Failure) -> Error {
     deploy::InputError::from(failure).into()
 }
 
+/// Prints the `mistakes` in a `swarm-plan.toml` to standard error, in the format of `check` and with passwords masked.
 fn report_mistakes(
     sources: &Sources,
     mistakes: &[Mistake],
     global: &GlobalArgs,
 ) -> Result<(), Error> {
+    // The settings file is the first of the `sources`. Show its path relative to the current directory.
     let file = SourceId::default();
     let sources = &mut sources.clone();
     sources.rename(

@@ -32,15 +32,18 @@ pub(super) fn report(inputs: &DeployInputs, refused: RejectedFiles, args: &args:
     suggest_check(&check_command(inputs, args));
 }
 
-/// Describes a stack that Docker rejects with the findings of `check`, or else with Docker's first error.
+/// Explains why Docker rejects a stack, with the findings of `check`. If none of those accounts for the rejection,
+/// Docker's own first error is put before them.
 pub(super) fn rejection(rejected: RejectedStack, args: &args::StackArgs) -> Rejection {
     let mut findings = status_findings::of_rejected(&rejected, args.show_secrets);
+    // The findings that make Docker refuse the deploy come first.
     findings.sort_by_key(|it| it.stage.stops != FailureScope::Deploy);
     let mut errors: Vec<_> = findings.iter().map(ReportedFinding::block).collect();
 
     let RejectedStack { inputs, refused, .. } = rejected;
     let check_command = check_command(&inputs, args);
-    if findings.iter().all(|it| it.stage.stops != FailureScope::Deploy) {
+    let is_explained = findings.iter().any(|it| it.stage.stops == FailureScope::Deploy);
+    if !is_explained {
         let message = describe(&inputs, refused, args.show_secrets);
         let mut block = FindingBlock::new(Severity::Error, message);
         block.help.push(format!("run `{check_command}` for details").into());

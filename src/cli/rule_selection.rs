@@ -74,12 +74,14 @@ impl RuleOptions {
     }
 }
 
-/// Converts names to rule IDs. A group stands for those of its rules that pass `include_member`.
+/// Converts the `names` in `--select` or `--ignore` to rule IDs. A name is a built-in rule, one of the team's own rules
+/// in `policies`, or a group, which stands for those of its rules that pass `include_member`.
 fn resolve_ids(
     names: &[String],
     policies: &[&'static str],
     include_member: impl Fn(&str) -> bool,
 ) -> Result<BTreeSet<&'static str>, Error> {
+    // The ID of a removed rule is accepted, and has no effect.
     let names = names.iter().map(|it| it.trim()).filter(|it| !it.is_empty() && !rules::is_gone(it));
     let policy = |name: &str| policies.iter().copied().find(|it| *it == name);
 

@@ -231,6 +231,7 @@ fn list(entries: &[&Rule], width: usize, out: &mut dyn WriteColor) -> io::Result
     writeln!(out, "{}", wrap_to("Run `swarm-plan rules ID` to read about a rule.", 0, 0, width))
 }
 
+/// Formats one rule for the list of `swarm-plan rules`: its ID, severity, preset and summary, in `width` columns.
 fn list_item(rule: &Rule, width: usize) -> String {
     let severity = rule.severity.word();
     let mark = match rule.preset {
@@ -240,9 +241,11 @@ fn list_item(rule: &Rule, width: usize) -> String {
     };
 
     if width < SUMMARY_COLUMN + SUMMARY_WIDTH {
+        // The terminal is narrow, so the summary goes below the ID, indented by 6 spaces.
         let start = format!("  {}  {severity} {mark}", rule.id);
         format!("{}\n      {}", start.trim_end(), wrap_to(rule.summary, 6, 6, width))
     } else {
+        // The longest severity, `warning`, takes 7 columns.
         let start = format!("  {:ID_WIDTH$}  {severity:7} {mark} ", rule.id);
         format!("{start}{}", wrap_to(rule.summary, start.len(), SUMMARY_COLUMN, width))
     }

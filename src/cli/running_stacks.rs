@@ -55,7 +55,8 @@ pub(super) fn deploys(
     Ok(deploys)
 }
 
-/// Returns a deploy that changes nothing for each running stack that `is_wanted` by its name.
+/// Returns a deploy that changes nothing for each running stack whose name `is_wanted`. Its stack file is exported from
+/// the swarm, so that a command can treat what runs like any other stack.
 ///
 /// # Errors
 ///
@@ -68,6 +69,7 @@ pub(super) fn as_they_run(
 ) -> Result<Vec<StackDeploy>, Error> {
     let snapshot = live::snapshot(engine, &GlobalArgs { quiet: true, ..global.clone() })?;
     let mut deploys = exported(&Exporter::new(&snapshot), is_wanted, projects)?;
+    // Remove no service, and keep the running images even if their tags have moved in the registry.
     for deploy in &mut deploys {
         deploy.options.requested_flags.prune = Some(false);
         deploy.options.requested_flags.resolve_image = Some(ResolveImage::Changed);

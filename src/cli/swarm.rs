@@ -206,11 +206,12 @@ fn with_assumed_nodes(mut cluster: Cluster, deploys: &SwarmDeploys) -> (Cluster,
     (cluster, NodeSource::Assumed(words))
 }
 
-/// Returns the nodes of a swarm that does not run, without reporting their mistakes. `None` if the inventory
-/// cannot be read, or only once.
+/// Previews the nodes of the swarm that the `deploys` share, without asking a manager or reporting mistakes. They come
+/// from its inventory, or are assumed if there is none or it lists no nodes. Returns `None` if they are unknown.
 pub(super) fn peek_at_nodes(deploys: &SwarmDeploys) -> Option<Arc<Cluster>> {
     let (first, _) = deploys.all.first()?;
     if let Some(path) = &first.swarm.nodes {
+        // An inventory in a pipe can be read only once, and the plan still needs it.
         if !path.is_file() {
             return None;
         }

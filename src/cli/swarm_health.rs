@@ -64,7 +64,8 @@ pub(super) fn of_workers(snapshot: &Snapshot) -> Vec<String> {
     lost_workers(snapshot.nodes.as_deref().unwrap_or_default())
 }
 
-/// Says how many tasks of a service run, and why the others do not.
+/// Says how many tasks of a service run, and why the others do not. If Swarm will not start them again by itself, the
+/// text ends with the command that does.
 pub(super) fn missing(
     swarm: &SwarmSelection,
     service: &RunningService,
@@ -73,6 +74,7 @@ pub(super) fn missing(
 ) -> String {
     let error = shortfall.error.as_deref().map(masked_task_error);
     let text = missing_tasks(shortfall.running, shortfall.desired, error.as_deref());
+    // A task has failed, and the restart policy allows no further attempt.
     if shortfall.is_given_up {
         return format!("{text}; {}", force_restart_advice(swarm, &service.spec, shared_paths));
     }
@@ -80,6 +82,7 @@ pub(super) fn missing(
         return text;
     }
 
+    // A server has exited with 0, and its restart policy, such as `on-failure`, does not replace it.
     SuggestedAction::Restart(Workload::of_spec(&service.spec, shared_paths)).sentence_with_caveats(
         format!(
             "{text}; run `{}`, and use `condition: any`",

@@ -118,13 +118,16 @@ pub(super) fn run(
     Ok(Outcome::Clean)
 }
 
-/// Marks the objects that no command should remove, because they are new at the time `now`, or a branch adds them.
+/// Marks the `unused` objects that no suggested command should remove, because a coming deploy may need them: they were
+/// just created, a recent Git branch adds them to a stack file, or they are the lock of a database that awaits its
+/// restore. `now` is the time since 1970.
 fn spare_objects_of_coming_deploys(
     unused: &mut [Unused],
     repository: &RepositoryObjects,
     now: Duration,
 ) {
     let mut additions = BranchAdditions::default();
+    // New objects are spared anyway, so only search the branches if there is an older one.
     if unused.iter().any(|it| !it.is_new(now)) {
         let files: Vec<&str> = repository.stack_files.iter().map(String::as_str).collect();
         let since = now.saturating_sub(MAX_BRANCH_AGE).as_secs();

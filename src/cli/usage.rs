@@ -83,18 +83,20 @@ fn long_option_with_one_hyphen<'w>(
     without_values.find(|word| word.contains(letter) && is_long_option(word))
 }
 
-/// Replaces the word that an error is about, if it is one of the [`HABITS`] and the command has ours. Returns
-/// whether it did.
+/// Accepts a spelling that users know from other tools. If the unknown word of a clap `error` is one of the [`HABITS`],
+/// such as `--json`, replaces it in `words` with ours, here `--format json`. Returns whether it did.
 fn replace_habit(words: &mut Vec<OsString>, error: &clap::Error, command: &clap::Command) -> bool {
     let Some(typed) = unknown_word(error) else { return false };
     let Some((habit, ours)) = HABITS.iter().find(|(habit, _)| *habit == typed) else {
         return false;
     };
+    // `ours` starts with the name of an option, which not every subcommand has.
     let chosen = subcommand(words, command).unwrap_or(command);
     if !chosen.get_arguments().any(|it| is_spelled(it, ours[0])) {
         return false;
     }
 
+    // An attached value, as in `--inventory=nodes.yml`, becomes a separate word.
     let value =
         |word: &OsString| word.to_str()?.strip_prefix(habit)?.strip_prefix('=').map(OsString::from);
     let at = words.iter().position(|it| it == habit || value(it).is_some());

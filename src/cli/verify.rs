@@ -75,14 +75,18 @@ pub(super) fn stack(args: &StackArguments) -> Result<Outcome, Error> {
     Ok(conclude(is_same, "the stack's files or variables have changed"))
 }
 
-/// Fails if a service has another spec than the one that was compared, a stopped writer has been started, or another
-/// release has locked a database.
+/// Runs `verify-swarm`, with which a release script checks that the swarm is still as it was in the *review*, the run
+/// of `diff --script` that wrote the script.
+///
+/// The check fails if another release has locked a database, a service that was stopped for a database dump has been
+/// started, or the spec of a service has changed.
 pub(super) fn swarm(args: &SwarmArguments) -> Result<Outcome, Error> {
     let target = args.engine.target()?;
     let mut session = Session::open(&target)?;
     let services = session.need(List::Services)?;
 
-    // Without access to the configs, no review writes a script that needs a lock.
+    // A lock is a config such as `shop_db.awaits-restore`. The manager may forbid listing configs, but then the review
+    // does not write a script that needs a lock.
     let configs = session.ask(List::Configs)?.unwrap_or_default();
     let mut names = configs.iter().filter_map(|it| it["Spec"]["Name"].as_str());
     let is_new_lock =
@@ -118,8 +122,11 @@ fn has_hash(values: Vec<Value>, salted: &str) -> bool {
     salted.split_once(':').is_some_and(|(salt, hash)| slow_hash::hash(salt, values) == hash)
 }
 
-/// Returns the specs that a step reads from a `source`, with the contents of its configs and secrets. Nothing that
-/// discovery or a swarm says enters them, so they are the same in the review and in the script.
+/// Returns what a deploy of `source` would send, for hashing: its specs with the contents of its configs and secrets,
+/// and whether Docker refuses it.
+///
+/// `diff --script` records the hash, and the script that it writes checks it before deploying. Both must get the same
+/// result from the same files and variables, so all that is known from deploy scripts or from a swarm is left out.
 fn sent_by(source: &DeploySource) -> Result<Value, Error> {
     let plain = DeploySource {
         files: source.files.clone(),
@@ -141,7 +148,8 @@ fn sent_by(source: &DeploySource) -> Result<Value, Error> {
         ..inputs.context()
     };
     let prepared = prepare(&mut inputs.sources.clone(), context);
-    Ok(json!([prepared.specs, prepared.verdict.is_some()]))
+    let is_refused = prepared.verdict.is_some();
+    Ok(json!([prepared.specs, is_refused]))
 }
 
 impl ReviewedState {

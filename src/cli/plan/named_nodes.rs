@@ -38,15 +38,17 @@ impl UnavailableNodes {
     }
 }
 
-/// Returns the swarms that have a node of `--down` or `--drain`, each with its own such nodes. Without these
-/// options, returns all swarms.
+/// Chooses the swarms to plan, each with the names from `--down` and `--drain` that apply to it.
+///
+/// If a repository deploys to several swarms, `--down m1` keeps only those that have a node `m1`, and fails if none
+/// has. Without these options, all swarms are kept.
 pub(super) fn with_named_nodes(
     swarms: Vec<SwarmDeploys>,
     args: &Arguments,
 ) -> Result<Vec<(SwarmDeploys, UnavailableNodes)>, Error> {
     // With `--add`, a name can stand for a node that no swarm has yet.
-    let is_choice = swarms.len() > 1 && args.names_nodes() && args.add.is_empty();
-    if !is_choice {
+    let names_select_swarms = swarms.len() > 1 && args.names_nodes() && args.add.is_empty();
+    if !names_select_swarms {
         return Ok(swarms.into_iter().map(|it| (it, UnavailableNodes::new(args, None))).collect());
     }
 
@@ -58,8 +60,8 @@ pub(super) fn with_named_nodes(
         }
     }
 
-    let failures = clusters.iter().map(|it| UnavailableNodes::new(args, it.as_deref()));
-    Ok(swarms.into_iter().zip(failures).filter(|(_, failures)| !failures.is_empty()).collect())
+    let unavailable = clusters.iter().map(|it| UnavailableNodes::new(args, it.as_deref()));
+    Ok(swarms.into_iter().zip(unavailable).filter(|(_, nodes)| !nodes.is_empty()).collect())
 }
 
 fn may_have(cluster: Option<&Cluster>, name: &str) -> bool {

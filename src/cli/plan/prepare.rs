@@ -116,7 +116,8 @@ fn draft_inventory(deploy: &StackDeploy) -> Option<String> {
     }
 }
 
-/// Lets the chosen deploys look up their images.
+/// Lets the deploys that the user has chosen look up their images: in the registries with `--images`, and through the
+/// swarm's manager with `--live`.
 fn enable_lookups(
     deploys: &mut SwarmDeploys,
     cluster: &Cluster,
@@ -128,6 +129,7 @@ fn enable_lookups(
         _ => None,
     };
 
+    // `lookups::enable` takes a slice, so it works on copies, which then replace the originals.
     let mut chosen: Vec<_> = deploys.chosen().cloned().collect();
     let files = Workspace::disk().files;
     lookups::enable(&mut chosen, &files, args.deploy.images, manager, global.quiet);

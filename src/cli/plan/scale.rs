@@ -50,9 +50,11 @@ pub(super) fn apply(
     Ok(())
 }
 
+/// Loads the stacks of the `deploys`, and lists their services, from which `--scale` can choose.
 fn candidates(deploys: &[StackDeploy], workspace: &Workspace) -> Result<Vec<Candidate>, Error> {
     let mut candidates = Vec::new();
     for (index, deploy) in deploys.iter().enumerate() {
+        // The plan reads the files again, and a pipe would be empty by then.
         if !deploy.is_repeatable() {
             return Err(Error::usage("`--scale` cannot read a stack from a pipe; pass a file"));
         }
@@ -63,6 +65,7 @@ fn candidates(deploys: &[StackDeploy], workspace: &Workspace) -> Result<Vec<Cand
                 deploy: index,
                 key: service.name.value.clone(),
                 name: Namespace(&inputs.name).qualify(&service.name.value),
+                // The mode is `global` or `global-job`.
                 is_global: service
                     .deploy
                     .iter()
@@ -74,7 +77,8 @@ fn candidates(deploys: &[StackDeploy], workspace: &Workspace) -> Result<Vec<Cand
     Ok(candidates)
 }
 
-/// Returns the service with this full name, or else with this key, once for each environment that deploys it.
+/// Finds the service that `--scale` names by its full name, such as `shop_web`, or else by its key, such as `web`.
+/// It is returned once for each environment that deploys it.
 fn named<'a>(name: &str, candidates: &'a [Candidate]) -> Result<Vec<&'a Candidate>, String> {
     let is_full_name = candidates.iter().any(|it| it.name == name);
     let found: Vec<_> = candidates

@@ -26,10 +26,12 @@ pub(super) struct StatusFacts<'a> {
 }
 
 impl StatusFacts<'_> {
-    /// Returns the status of a `plan`, and the entries from which it follows: one for each finding, and one for the
-    /// simulation as a whole.
+    /// Decides whether a `plan` works, is at risk or fails. Also returns the entries that this verdict weighs: one for
+    /// each finding, and one for the simulation as a whole.
     ///
-    /// `is_simulation_certain` says whether its problems remain without the stacks that might not be deployed.
+    /// `is_simulation_certain` says whether the plan's problems remain without the stacks that might not be deployed.
+    /// `left_to_chance` has the indexes of the services whose recovery from a lost node depends on the random order in
+    /// which Swarm schedules them.
     pub(super) fn decide(
         &self,
         plan: &Plan,

@@ -53,7 +53,8 @@ enum Change {
     ExcludesFile,
 }
 
-/// Runs `remove`. It edits only the settings.
+/// Runs `swarm-plan remove`, which edits only `swarm-plan.toml`. `remove shop` deletes the `[[stacks]]` entry with that
+/// name, and `remove old/stack.yml` adds the path to `exclude`.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
@@ -65,6 +66,7 @@ pub(super) fn run(
     let entries: Vec<_> = all_settings.iter().flat_map(|it| SettingsEntry::all(it)).collect();
 
     let namesakes: Vec<_> = entries.iter().copied().filter(|it| it.name() == args.target).collect();
+    // `-c` and `--env-file` choose among entries, so with them the target is not taken for a path.
     let has_selectors = !files.is_empty() || !args.env_files.is_empty();
     let mut removal = if !namesakes.is_empty() {
         delete_entry(select(&namesakes, &files, args)?, global)?
@@ -90,18 +92,21 @@ fn is_path(word: &str) -> bool {
     word.contains(['/', std::path::MAIN_SEPARATOR]) || choose::is_file(Path::new(word))
 }
 
-/// Returns the settings of the repository that can have entries. `file` is an absolute stack file of the wanted one.
+/// Returns the settings files in which to look for the entry to remove, each once: the one for the starting directory,
+/// and those that list any stack of its repository.
+///
+/// The starting directory is that of `file`, the absolute path of the first `-c`, or else the current one.
 fn all_settings(
     file: Option<&PathBuf>,
     projects: &mut OpenProjects,
 ) -> Result<Vec<Arc<SettingsFile>>, Error> {
     let start = deploy::directory_of(file.map(PathBuf::as_path))?;
     let project = projects.project_containing(&start, SearchDepth::Whole)?;
-    let listing = project.stacks.iter().filter_map(|it| match &it.from {
+    let with_entries = project.stacks.iter().filter_map(|it| match &it.from {
         Origin::Settings { path, .. } => project.path(path).parent().map(Path::to_owned),
         _ => None,
     });
-    let folders: IndexSet<_> = [start].into_iter().chain(listing).collect();
+    let folders: IndexSet<_> = [start].into_iter().chain(with_entries).collect();
 
     let mut all: Vec<Arc<SettingsFile>> = Vec::new();
     for folder in folders {
@@ -111,7 +116,8 @@ fn all_settings(
     Ok(all)
 }
 
-/// Returns the one of the `namesakes` that `-c`, with these absolute `files`, and `--env-file` select.
+/// Picks the entry to delete from the `namesakes`, which all have the name that the user typed. `files`, the absolute
+/// paths of `-c`, and `--env-file` narrow the choice. Fails with advice unless exactly one entry remains.
 fn select<'s>(
     namesakes: &[SettingsEntry<'s>],
     files: &[PathBuf],
@@ -120,9 +126,10 @@ fn select<'s>(
     let env_files: Vec<_> = args.env_files.iter().map(|it| full_path(it)).collect();
     let mut matches = namesakes.to_vec();
     matches.retain(|it| files.is_empty() || it.files() == files);
-    // `-c` alone is the only way to select an entry without env files.
-    let has_exact = matches.iter().any(|it| it.env_files() == env_files);
-    if !env_files.is_empty() || (!files.is_empty() && has_exact) {
+    // No option says "without env files", so `-c` alone selects such an entry if there is one.
+    let means_no_env_files =
+        !files.is_empty() && matches.iter().any(|it| it.env_files().is_empty());
+    if !env_files.is_empty() || means_no_env_files {
         matches.retain(|it| it.env_files() == env_files);
     }
 
@@ -136,6 +143,7 @@ fn select<'s>(
             "no entry `{name}` has these files; did you mean one of these?{}",
             String::from_iter(commands(namesakes))
         ),
+        // The entries all have the same `remove` command, so no option can tell them apart.
         ([first, ..], commands) if commands.len() == 1 => format!(
             "{} entries `{name}` have the same files and env files; delete one in {}:{}",
             matches.len(),
@@ -151,14 +159,16 @@ fn select<'s>(
     Err(Error::usage(message))
 }
 
-/// Returns the error for a name that no entry has. If a stack has it, the error says how to exclude that.
+/// Returns the error for `remove NAME` if the settings have no entry with that name. If a discovered stack or a
+/// directory has the name, the error gives the command that excludes it.
 fn no_entry(name: &str, projects: &mut OpenProjects) -> Error {
     let stacks = match choose::named(Path::new(name), projects) {
         Ok(stacks) => stacks,
         Err(error) => return error,
     };
-    let own = stacks.iter().filter(|it| it.stack_name() == name || it.label() == name);
-    let files = own.filter_map(|it| it.source.files.last());
+    let with_name = stacks.iter().filter(|it| it.stack_name() == name || it.label() == name);
+    // The last file is the most specific one, as in `-c base.yml -c prod.yml`.
+    let files = with_name.filter_map(|it| it.source.files.last());
     let commands: IndexSet<_> =
         files.map(|it| format!("`{}`", SuggestedCommand::remove_file(it))).collect();
 
@@ -177,15 +187,19 @@ fn no_entry(name: &str, projects: &mut OpenProjects) -> Error {
     }
 }
 
+/// Deletes an `entry` from its settings, without saving them, and says whether its stack is still checked afterwards.
 fn delete_entry(entry: SettingsEntry, global: &GlobalArgs) -> Result<Removal, Error> {
     let mut document = SettingsDocument::open(entry.settings.path.clone())?;
     let removed = document.remove_entry(entry.index)?;
 
+    // Search again with the edited settings, because discovery can find the stack without its entry.
     let mut projects = OpenProjects::with_settings(&document.text(), document.folder(), global)?;
     let project = &*projects.project_containing(document.folder(), SearchDepth::Whole)?;
+    // The last file stands for the stack, because it is the most specific one, as in `base.yml` with `prod.yml`.
     let last_file = entry.files().pop().unwrap_or_default();
     let mut consequences: IndexSet<_> =
         project.stacks_with(&last_file).filter_map(|it| still_found(it, project)).collect();
+    // A file that does not exist was not checked before either.
     if project.stacks_with(&last_file).next().is_none() && last_file.is_file() {
         consequences.insert(format!("{} is no longer checked.", shown(last_file)));
     }
@@ -211,7 +225,8 @@ fn still_found(stack: &StackDefinition, project: &Project) -> Option<String> {
     ))
 }
 
-/// Adds a file, or all files of a directory, to `exclude`. Fails if one of the `entries` lists such a file.
+/// Adds the file or directory that the user `typed` to `exclude` in the settings, without saving them, and says what
+/// becomes of its stacks. Fails if that would have no effect, as for a file that one of the `entries` lists.
 fn exclude(
     typed: &Path,
     entries: &[SettingsEntry],
@@ -225,6 +240,7 @@ fn exclude(
     let directory = if metadata.is_dir() { &path } else { path.parent().unwrap_or(&path) };
     let mut document = SettingsDocument::applying_to(directory, projects)?;
     let written = document.written_path(&path);
+    // Patterns are relative to the directory of the settings. An empty path is that directory itself.
     if written.is_empty() || written.split('/').next() == Some("..") {
         let (path, settings) = (path_for_display(typed), document.shown_path());
         return Err(Error::usage(format!("{path} is not below the directory of {settings}")));
@@ -246,6 +262,7 @@ fn exclude(
         return Ok(Removal { document, change: None, consequences: vec![sentence] });
     }
 
+    // Search again with the edited settings, to see which stacks are really gone.
     let mut later = OpenProjects::with_settings(&document.text(), document.folder(), global)?;
     let after = &*later.project_containing(directory, SearchDepth::Whole)?;
     no_effect::refuse_if_still_checked(typed, &path, after)?;

@@ -18,7 +18,8 @@ use crate::cli::error::{Error, path_for_display};
 /// The most `remove` commands that an error lists.
 const MAX_COMMANDS: usize = 5;
 
-/// Fails unless the absolute `path` is, or contains, a file that might be a stack. `exclude` applies to no others.
+/// Fails unless the absolute `path` is, or contains, a file that might be a stack file, because the `exclude` setting
+/// has no effect on other files. `typed` is the path as the user wrote it, for the message.
 pub(super) fn refuse_other_files(
     typed: &Path,
     path: &Path,
@@ -30,13 +31,14 @@ pub(super) fn refuse_other_files(
     }
 
     let shown = path_for_display(typed);
-    // An exported inventory has services too, so this comes first.
+    // An exported inventory of nodes has a `services` key too, so the test below would take it for a stack file.
     let (_, inventories) = Inventories::split(slice::from_ref(&path.to_owned()), &Disk);
     if !inventories.is_empty() {
         return Err(Error::usage(format!(
             "{shown} is an inventory, not a stack file; to check without it, set `nodes = \"\"` in swarm-plan.toml"
         )));
     }
+    // A file that resembles a stack file can be excluded, even if the search has put it in no stack.
     if project.left_out.iter().any(|it| is_affected(&it.path)) || has_services(path) {
         return Ok(());
     }

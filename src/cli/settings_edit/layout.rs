@@ -7,7 +7,8 @@ use crate::cli::settings_edit::comments;
 /// The length above which a list gets a line for each item.
 const MAX_LIST_WIDTH: usize = 64;
 
-/// Adds an empty entry at the end of `stacks`.
+/// Adds an empty entry at the end of `stacks`, which is either an inline list or a series of `[[stacks]]` tables.
+/// Returns `None` if it is something else.
 pub(super) fn append_entry(document: &mut DocumentMut) -> Option<()> {
     if let Some(list) = document.get_mut("stacks").and_then(Item::as_array_mut) {
         append_item(list, InlineTable::new().into());
@@ -18,7 +19,9 @@ pub(super) fn append_entry(document: &mut DocumentMut) -> Option<()> {
     let comments = document.trailing().as_str().unwrap_or_default().trim_end().to_owned();
     document.set_trailing("");
     let mut entry = Table::new();
+    // Tables are written in the order of their positions, so this one ends the file.
     entry.set_position(Some(isize::MAX));
+    // A blank line separates the entry from anything above it.
     entry.decor_mut().set_prefix(match (comments.is_empty(), document.is_empty()) {
         (false, _) => comments + "\n\n",
         (true, false) => "\n".to_owned(),
@@ -94,12 +97,13 @@ fn raw_text(raw: Option<&RawString>) -> String {
     raw.and_then(RawString::as_str).unwrap_or_default().to_owned()
 }
 
-/// Removes a `[[stacks]]` table with the comment that describes it. All other lines stay.
+/// Removes a `[[stacks]]` table with the comment that describes it, and returns both as TOML. All other lines stay.
 fn remove_table(document: &mut DocumentMut, index: usize) -> Option<String> {
     /// Marks the place of the table in the text. TOML allows this character nowhere.
     const PLACE: &str = "#\0\n";
 
     let table = document["stacks"].as_array_of_tables_mut()?.get_mut(index)?;
+    // `toml_edit` stores all comments above a table in its prefix, including those that are about something else.
     let above = raw_text(table.decor().prefix());
     let (kept, own_comment) = comments::split_description(&above);
 
@@ -116,6 +120,7 @@ fn remove_table(document: &mut DocumentMut, index: usize) -> Option<String> {
 
     let mut removed = table.clone();
     removed.decor_mut().set_prefix(own_comment);
+    // Find the offset of the table in the text, so that the kept comments can be inserted there once it is gone.
     table.decor_mut().set_prefix(PLACE);
     let place = document.to_string().find(PLACE)?;
     document["stacks"].as_array_of_tables_mut()?.remove(index);
@@ -143,12 +148,14 @@ fn joined(before: &str, after: &str) -> String {
     }
 }
 
-/// Removes an item of an inline list, with the comment that describes it. In the document, the comment at the end of a
-/// line belongs to the next item.
+/// Removes an item of an inline list such as `stacks = [{…}, {…}]`, with the comment above it that describes it, and
+/// returns both as TOML. The other items keep their comments and their layout.
 fn remove_item(list: &mut Array, index: usize) -> Option<String> {
     let item = list.get(index)?.clone();
     list.remove(index);
 
+    // `toml_edit` stores all text since the previous comma in the item's prefix. That starts with the rest of the
+    // previous line, whose comment must stay.
     let prefix = raw_text(item.decor().prefix());
     let (previous_line, above) =
         prefix.split_at(prefix.find('\n').map_or(prefix.len(), |it| it + 1));
@@ -156,15 +163,19 @@ fn remove_item(list: &mut Array, index: usize) -> Option<String> {
     let indentation = above.rsplit('\n').next().unwrap_or_default();
     let before = format!("{previous_line}{kept}{indentation}");
 
+    // The spaces and comments up to the next item, or up to the closing bracket.
     let after = match list.get(index) {
         Some(next) => raw_text(next.decor().prefix()),
         None => raw_text(item.decor().suffix()) + &raw_text(Some(list.trailing())),
     };
-    // What follows the item on its line goes with it.
     let joined = match (before.rfind('\n'), after.find('\n')) {
+        // The item has a line of its own, which goes as a whole, with any comment at its end.
         (Some(end), Some(start)) => format!("{}{}", &before[..end], &after[start..]),
+        // The item is in the middle of a line, and the next item moves into its place.
         (None, None) if index < list.len() => before,
+        // The item ends a line or the list, so the line break or the space before the bracket stays.
         (None, _) => after,
+        // The item starts a line, and what follows on that line takes over its indentation.
         (Some(_), None) => before,
     };
     match list.get_mut(index) {

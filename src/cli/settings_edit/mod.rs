@@ -161,6 +161,7 @@ pub(super) fn print_excerpt(
     toml: &str,
     terminal: &mut Terminal,
 ) -> Result<(), Error> {
+    // Register the passwords with the output stream, which masks them in all that is written below.
     let mut sources = Sources::default();
     sources.add(NAME.to_owned(), toml.to_owned());
     stream::add_located(&sources, &hidden_in_settings(toml));

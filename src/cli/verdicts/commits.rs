@@ -10,24 +10,27 @@ use crate::output::{
 };
 use crate::review::verdict;
 
-/// Judges the `change` of one commit twice: with all that its deploy runs into, and without inherited problems, so that
-/// one broken commit is not blamed on all the commits after it.
+/// Judges the `change` of one commit for its row in `diff --last`. It is judged twice: as a `whole`, and on its `own`,
+/// without the problems that its parent had too, so that one broken commit is not blamed on all the commits after it.
 pub(crate) fn assess(mut change: ComparedChange, options: ReportOptions) -> JudgedCommit {
     let verdict_of = |change: &ComparedChange| {
         let verdict = verdict::decide(&change.entries(), options.policy);
         (verdict.status(), change.verdict_text(&verdict, options))
     };
     let whole = verdict_of(&change);
+    // An inherited problem is *triggered* if this commit runs into it, as by restarting a service that then fails.
     let triggered = worst_triggered_problem(&change).cloned();
 
-    // Those that make a deploy fail for certain are kept aside, for the remarks below the list of commits.
+    // Inherited problems that certainly fail the deploy of an affected stack are kept for the remarks below the list.
     let mut inherited_failures = take_inherited_problems(&mut change);
     inherited_failures
         .retain(|it| it.weight.is_of_change() && it.weight.effect().is_certain_failure());
+    // A service that this commit creates is not updated yet, so errors about its updates are only risks.
     defer_update_failures(&mut change);
 
     let (own_status, own_text) = verdict_of(&change);
     let worst_own = worst_own_problem(&change).cloned();
+    // The row names a triggered problem only if the commit has none of its own.
     let triggered = triggered.filter(|_| worst_own.is_none());
     JudgedCommit {
         whole,

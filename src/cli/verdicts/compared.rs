@@ -6,11 +6,16 @@ use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use crate::output::{ComparedStack, DeployVerdict, Problem};
 use crate::review::verdict;
 
-/// Settles the problems of a `stack`, and returns the verdict on its deploy alone. `policy` is that of the command.
+/// Reconciles the problems that rules found in a `stack` with its *rows*, the lines in which `diff` says what happens
+/// to each object. Returns the verdict on the deploy of this stack alone.
+///
+/// Of the command's `policy`, only `--fail-on` applies, and only to whether the deploy `passes`.
 pub(crate) fn settle(stack: &mut ComparedStack, policy: Policy) -> DeployVerdict {
     let mut problems = std::mem::take(&mut stack.problems);
-    // A rule sees only the specs, but a row can know of a restart from the files, as behind an old rejection.
+    // Drop the claim that a service will not restart if its row says that it will. A rule sees only the specs, but a
+    // row can also know of a restart from the files.
     problems.retain(|problem| !problem.missed_restart().is_some_and(|it| stack.restarts(it)));
+    // An old warning does not count as a risk of this deploy if a row already names its cause.
     for problem in problems.iter_mut().filter(|it| only_repeats_row(it, stack)) {
         problem.weight = problem.weight.with_effect(Effect::None);
     }

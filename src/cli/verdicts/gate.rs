@@ -60,13 +60,16 @@ fn key_of_reported(reported: &ReportedFinding) -> FindingKey {
     (reported.rule, full_path(reported.path.as_ref()), reported.line)
 }
 
-/// Gives each finding one level in both reports, and adds those to `checked` that only the changes have.
+/// Joins the two reports of a CI `job`: the problems that `diff` finds in the change, and the findings of `check` in
+/// `checked`. A finding in both gets one severity, and a new one that only `diff` has is added to `checked`.
 pub(crate) fn join(job: &mut GateReport, mut checked: Vec<Listed>) {
     let mut index = CheckIndex::of(&checked);
     for problem in job.change.iter_mut().flat_map(problems_of_change) {
         job.shown.extend(match_finding(problem, &mut index, &mut checked, job.fail_on));
     }
 
+    // A finding of `check` counts in the verdict if it is new and at least a warning, or if it reaches `--fail-on`.
+    // Those that `diff` shows are already counted there.
     for (sources, findings) in &checked {
         for finding in findings.iter() {
             let is_new = finding.stage.listing.is_new && finding.severity >= Severity::Warning;
@@ -96,7 +99,8 @@ fn problems_of_change(change: &mut ComparedChange) -> impl Iterator<Item = &mut 
     all.filter(|it| it.weight.is_of_change() && it.weight.is_notable())
 }
 
-/// Pairs a problem of the changes with the same finding of `check`. Returns its key, unless it is no finding.
+/// Pairs a `problem` from `diff` with the same finding of `check`, and gives both the higher of their severities.
+/// Returns the key of that finding (its rule, path and line), or `None` if the problem is not the finding of a rule.
 fn match_finding(
     problem: &mut Problem,
     index: &mut CheckIndex,
@@ -105,10 +109,11 @@ fn match_finding(
 ) -> Option<FindingKey> {
     let reported = problem.finding.as_ref()?;
 
-    // A new finding that only `diff` has joins those of `check`.
+    // If the change introduces the finding and only `diff` has it, add it to those of `check`.
     let key = index.key_for(reported);
     if !index.positions.contains_key(&key) && reported.is_new() {
-        index.positions.insert(key.clone(), add(reported, checked).into_iter().collect());
+        let position = add_to_checked(reported, checked);
+        index.positions.insert(key.clone(), position.into_iter().collect());
     }
 
     if let Some(same) = index.positions.get(&key).and_then(|it| best_match(reported, it, checked)) {
@@ -133,10 +138,12 @@ fn best_match<'a>(
     Some(&mut findings[best.at])
 }
 
-/// Adds a finding to the first stack that has its file.
-fn add(reported: &ReportedFinding, checked: &mut [Listed]) -> Option<Position> {
+/// Copies a finding of `diff` to the findings of `check`, in the first stack that has its file, and marks it as new.
+/// Returns its position there, or `None` if no stack has the file.
+fn add_to_checked(reported: &ReportedFinding, checked: &mut [Listed]) -> Option<Position> {
     checked.iter_mut().enumerate().find_map(|(stack, (sources, findings))| {
         let (id, source) = sources.all().find(|(_, it)| it.name == reported.path)?;
+        // Its span refers to the sources that `diff` loaded, so make a new one for its whole line.
         let lines = source.text.split_inclusive('\n').take(reported.line.saturating_sub(1));
         let start: usize = lines.map(str::len).sum();
         let end = start + source.text[start..].lines().next().map_or(0, str::len);

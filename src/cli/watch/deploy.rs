@@ -99,13 +99,16 @@ impl<'a> WatchedDeploy<'a> {
         Ok(names.into_iter().map(find).collect())
     }
 
-    /// Describes what the command did to the followed `services`, and how to repeat it.
+    /// Describes what the deploy command did to the watched `services`, and how to repeat it, for the advice after a
+    /// failure. `before` has the services as they were when `watch` started.
     pub(super) fn release(
         &self,
         scope: WatchScope,
         services: &[Service],
         before: &ServicesSnapshot,
     ) -> WatchedRelease {
+        // Without a command to run, the deploy happened before `watch` started. `before` then already shows its result,
+        // and cannot tell which services it left alone, or which updates were paused earlier.
         let was_run = self.has_command();
         let created = services.iter().filter(|it| !before.has(it));
         let paused =

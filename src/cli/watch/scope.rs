@@ -53,25 +53,31 @@ impl WatchScope {
         [&self.own[..], &self.unattributed].concat()
     }
 
-    /// Sorts the `changed` services by what the command, its scripts and the repository say.
+    /// Sorts the services that `changed` while a `command` such as `./deploy.sh` ran, because someone else can deploy
+    /// at the same time. The command deploys the `own` ones, may deploy the `unattributed` ones, and does not deploy
+    /// the `foreign` ones.
     pub(super) fn new(changed: Vec<Service>, command: &[String], global: &GlobalArgs) -> Self {
         let scripts = Scripts::read(command);
         let mut deploys = OpenProjects::new(global)
             .and_then(|mut it| choose::all(&[], &StackArgs::default(), &mut it))
             .unwrap_or_default();
+        // Expect only the stacks that these scripts deploy. If they show no deploy at all, the command could deploy any
+        // stack of the repository.
         if scripts.has_deploy || deploys.iter().any(|it| scripts.run(it)) {
             deploys.retain(|it| scripts.run(it));
         }
 
         let is_own = |service: &Service| {
-            service.stack.iter().chain([&service.name]).any(|it| scripts.names.contains(it))
-                || deploys
-                    .iter()
-                    .any(|it| it.source.name.is_some() && it.source.name == service.stack)
+            let is_named_by_command =
+                service.stack.iter().chain([&service.name]).any(|it| scripts.names.contains(it));
+            let is_in_expected_stack =
+                service.stack.is_some() && deploys.iter().any(|it| it.source.name == service.stack);
+            is_named_by_command || is_in_expected_stack
         };
         let (own, others): (Vec<_>, Vec<_>) = changed.into_iter().partition(is_own);
 
-        // If none of the expected stacks has changed, a variable may have given one another name.
+        // The other services may be the command's too if the name of an expected stack is unknown, or if none of those
+        // stacks has changed, which suggests that a variable has given one another name.
         if own.is_empty() || deploys.iter().any(|it| it.source.name.is_none()) {
             Self { own, unattributed: others, ..Self::default() }
         } else {
@@ -99,6 +105,8 @@ struct Scripts {
 }
 
 impl Scripts {
+    /// Reads a `command` such as `make deploy`, the scripts that it names, and those that they name in turn. Collects
+    /// the words that may be the names of stacks or services: those of the command, and of each line that deploys.
     fn read(command: &[String]) -> Self {
         let line = command.join(" ");
         let mut scripts =
@@ -106,6 +114,7 @@ impl Scripts {
 
         let mut unread = vec![(PathBuf::new(), line)];
         while let Some((directory, text)) = unread.pop() {
+            // Join the lines that a backslash continues, so that a command is on one line with its arguments.
             let text = text.replace('\r', "").replace("\\\n", " ");
             for line in text.lines().filter(|it| !it.trim_start().starts_with('#')) {
                 if mentions_rollout(line) {
@@ -118,8 +127,10 @@ impl Scripts {
         scripts
     }
 
-    /// Returns the directory and the text of the script that a word names, unless it has been read.
+    /// Returns the directory and the text of the script that a `word` of a command names, unless it was already read.
+    /// `directory` is that of the script that contains the word.
     fn open(&mut self, word: &str, directory: &Path) -> Option<(PathBuf, String)> {
+        // A task runner stands for the file with its commands, as `make` does for `Makefile`.
         let mut files = ProgramAction::of(word).command_files().iter().copied();
         let of_runner = files.find(|it| Path::new(it).is_file() || directory.join(it).is_file());
         let written = Path::new(of_runner.unwrap_or(word));
@@ -131,7 +142,7 @@ impl Scripts {
         let is_small = |path: &PathBuf| {
             path.metadata().is_ok_and(|it| it.is_file() && (1..MAX_SCRIPT).contains(&it.len()))
         };
-        // A script often reaches its neighbors through a variable.
+        // A script often reaches its neighbors through a variable, as in `$DIR/lib.sh`, so also look next to it.
         let places = [written.to_owned(), directory.join(written.file_name()?)];
         let path = places.into_iter().find(is_small)?.canonicalize().ok()?;
         if !self.paths.insert(path.clone()) {

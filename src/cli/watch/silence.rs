@@ -26,11 +26,14 @@ impl Silence {
         Self { answered_at, has_warned: false }
     }
 
-    /// Gives the user a `notice` of a failed request if that is due. Returns its `error` once the silence is too long.
+    /// Handles a request to the manager that has failed with `error`. Returns that error if the manager has been silent
+    /// for too long. Otherwise, it lets the caller go on, and warns once through `notice` if the silence lasts.
+    ///
+    /// `has_timed_out` means that `watch` is about to give up, so the notice says how old the reported state is.
     pub(super) fn tolerate(
         &mut self,
         error: Error,
-        is_late: bool,
+        has_timed_out: bool,
         notice: impl Fn(&str),
     ) -> Result<(), Error> {
         let length = self.answered_at.elapsed();
@@ -38,7 +41,7 @@ impl Silence {
             return Err(error);
         }
 
-        if is_late {
+        if has_timed_out {
             let seconds = length.as_secs().max(1);
             notice(&format!(
                 "the manager is not responding; the last known state is {seconds}s old"

@@ -26,14 +26,17 @@ use crate::output::{NodeRefusal, WatchDetails, WatchEnd, WatchNote, node_refusal
 /// A program that exits with 0 after more milliseconds than this may be a server.
 const LONG_LIFE: u64 = 10 * 60_000;
 
-/// Once the services have converged or rolled back, replaces `end` with how they compare with the files of the
-/// `stacks`. The services that are `left_out` do not count. Fails if the swarm or a file cannot be read.
+/// Checks that what runs after a watched deploy matches the files of the `stacks`, and replaces `end` with the result.
+/// The services that are `left_out` do not count. Returns a note if they match after a rollback.
+///
+/// Fails if the swarm or a file cannot be read.
 pub(super) fn verify(
     end: &mut WatchEnd,
     stacks: &[StackDeploy],
     left_out: &BTreeSet<&str>,
     deploy: &WatchedDeploy,
 ) -> Result<Option<WatchNote>, Error> {
+    // Unless every service has converged or rolled back, the failure or the timeout remains the result.
     let rolled_back = rolled_back(end);
     if *end != WatchEnd::Converged && rolled_back.is_empty() {
         return Ok(None);
@@ -47,7 +50,8 @@ pub(super) fn verify(
     if rolled_back.is_empty() {
         *end = if is_same { as_declared } else { WatchEnd::Differs(found.differences) };
     } else if is_same && found.is_exact {
-        // The files describe the version that Swarm went back to, as after a revert.
+        // The files describe the version that Swarm went back to, as after a revert. That only turns the failure into a
+        // success if the match is exact: every task runs, and no unknown value could hide a difference.
         *end = as_declared;
         return Ok(Some(WatchNote::RolledBack(rolled_back)));
     }
@@ -87,7 +91,8 @@ fn compare(
     Ok(Some(all))
 }
 
-/// Adds the last state of the swarm, the logs of failed tasks, and why tasks are pending.
+/// Adds the evidence for the final report of `watch` to `watched`: the last state of the swarm, the logs of failed
+/// tasks if `--logs` asks for them, and why tasks are pending.
 pub(super) fn add_details(
     watched: &mut WatchDetails,
     end: &WatchEnd,
@@ -96,11 +101,13 @@ pub(super) fn add_details(
     manager: &mut ManagerSession,
 ) {
     let _phase = Phase::start("collecting the evidence");
-    watched.state = manager.last_state(!end.unconverged().is_empty());
+    let has_failed = !end.unconverged().is_empty();
+    watched.state = manager.last_state(has_failed);
 
     if !end.is_good()
         && let Some(count) = deploy.args.logs
     {
+        // A program can print its secrets, so their contents are needed to mask its log.
         let secrets: Vec<String> = stacks.iter().flat_map(secret_contents).collect();
         watched.logs = manager.logs(end, watched, &secrets, count.into());
     }
