@@ -170,6 +170,8 @@ fn services(cluster: &Cluster) -> Objects<'_> {
     Some(cluster.services.as_deref()?.iter().map(|it| &it.name).collect())
 }
 
+/// Reports the objects of one kind that only the inventory `file` lists, or only the `live` swarm has. `what` names the
+/// kind, such as `secret`. Nothing is reported if either side is unknown.
 fn compare_objects(
     what: &'static str,
     file: Objects,
@@ -178,17 +180,18 @@ fn compare_objects(
     report: &mut impl FnMut(Drift, Span),
 ) {
     let (Some(file), Some(live)) = (file, live) else { return };
-    let there: BTreeSet<&str> = live.iter().map(|it| it.value.as_str()).collect();
-    let here: FxHashSet<&str> = file.iter().map(|it| it.value.as_str()).collect();
+    let in_swarm: BTreeSet<&str> = live.iter().map(|it| it.value.as_str()).collect();
+    let in_inventory: FxHashSet<&str> = file.iter().map(|it| it.value.as_str()).collect();
 
-    for name in file.iter().filter(|it| !there.contains(it.value.as_str())) {
+    for name in file.iter().filter(|it| !in_swarm.contains(it.value.as_str())) {
         report(Drift::Gone { what, name: name.value.clone() }, name.place.span);
     }
 
+    // A new object has no entry to point at, so it is reported at the last one, or else at the `top` of the file.
     let last = file.last().map_or(top, |it| it.place.span);
     // Every swarm has the ingress network, so inventories usually omit it.
-    let is_new = |it: &&str| !here.contains(it) && *it != "ingress";
-    for name in there.iter().copied().filter(is_new) {
+    let is_new = |it: &&str| !in_inventory.contains(it) && *it != "ingress";
+    for name in in_swarm.iter().copied().filter(is_new) {
         report(Drift::New { what, name: name.to_owned() }, last);
     }
 }

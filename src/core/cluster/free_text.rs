@@ -34,7 +34,11 @@ impl<'a> Strings<'a> {
         strings
     }
 
-    /// Adds the strings in the `value` of `key`, which is a field of `parent`.
+    /// Sorts the strings in a part of an Engine API object by how confidential they can be. `value` is under `key` in
+    /// the object `parent`.
+    ///
+    /// *Free text* can be anything, even a password: it is the value of a variable, a label or an option, or a word of
+    /// a command. `places` are the fields of mounts, and a container's hostname and directory. The rest is `public`.
     fn add(&mut self, value: &'a Value, key: &str, parent: &str) {
         match value {
             Value::String(entry) if key == "Env" => {
@@ -44,6 +48,7 @@ impl<'a> Strings<'a> {
             }
             Value::String(text) if is_free_text(key, parent) => self.add_free(key, text),
             Value::String(text) if is_place(key, parent) => self.places.push(text),
+            // The content of a config or a secret is not public, and Docker's messages can quote free text.
             Value::String(text) if key != "Data" && !MESSAGES.contains(&key) => {
                 self.public.push(text);
             }
@@ -78,11 +83,15 @@ pub(super) fn has_own_keys(object: &str) -> bool {
 }
 
 /// Returns the hosts that the label or variable with this `name` asks Traefik, Caddy or nginx-proxy to serve.
+///
+/// For a Traefik rule, each item is the argument text of one matcher, which can have quotes and several hosts.
 pub fn served_hosts<'a>(name: &str, value: &'a str) -> Vec<&'a str> {
+    // Captures the hosts in `Host(…)`, `HostSNI(…)` or `HostHeader(…)`, or after the `Host:` of Traefik 1.
     static MATCHER: LazyLock<Regex> = LazyLock::new(|| {
         Regex::new(r"(?-u:\b)Host(?:SNI|Header)?(?:\(([^)]*)\)|:([^;]*))").expect("a pattern")
     });
 
+    // The label of a site is `caddy`, or has a number, as in `caddy_1`.
     let is_caddy_site = name
         .strip_prefix("caddy")
         .is_some_and(|number| number.trim_start_matches('_').bytes().all(|it| it.is_ascii_digit()));
@@ -90,6 +99,7 @@ pub fn served_hosts<'a>(name: &str, value: &'a str) -> Vec<&'a str> {
         let arguments = MATCHER.captures_iter(value).filter_map(|it| it.get(1).or(it.get(2)));
         arguments.map(|it| it.as_str()).collect()
     } else if is_caddy_site || name == "VIRTUAL_HOST" {
+        // The value is a list such as `https://a.example/api, b.example`. Drop the schemes and the paths.
         let addresses =
             value.split([',', ' ']).map(|url| url.split_once("://").map_or(url, |(_, rest)| rest));
         addresses.filter_map(|it| it.split('/').next()).collect()
@@ -151,11 +161,12 @@ impl PrivateText {
         }
     }
 
-    /// Records the objects of a `stack` in a real swarm, in every version that it remembers. Returns the passwords that the
-    /// detectors find in them.
+    /// Records the private values in the variables, labels, options and commands of a running `stack`, so that reports
+    /// can mask them where a message quotes them. Returns the passwords that the secret detectors find in the stack.
     pub fn add_running_stack(&mut self, running: &DeployedState, stack: &str) -> Vec<String> {
         let mut objects = Vec::new();
         for (_, service) in running.services_of(stack) {
+            // The previous spec and the specs of old tasks can have values that the current spec lacks.
             objects.extend(service.previous.iter().chain([&service.spec]).map(to_json));
             let tasks = service.tasks.iter().flat_map(|it| &it.all);
             objects.extend(tasks.filter_map(|it| it.template.as_ref()).map(to_json));

@@ -44,8 +44,10 @@ pub fn hidden(value: &Value) -> Value {
     value
 }
 
-/// Returns the distinctive secrets in the environment of a spec, which its other fields can repeat.
+/// Returns the secrets in the environment of a service's or task's `spec` that should also be hidden where its other
+/// fields, such as labels and arguments, repeat them.
 fn secret_variables(spec: &Value) -> Vec<String> {
+    // Only a service's spec has a `TaskTemplate`. A task's spec is such a template itself.
     let task = spec.get("TaskTemplate").unwrap_or(spec);
     let entries = task["ContainerSpec"]["Env"].as_array().into_iter().flatten();
     let variables = entries.filter_map(|it| it.as_str()?.split_once('='));
@@ -59,6 +61,8 @@ fn secret_variables(spec: &Value) -> Vec<String> {
         may_be_word(text)
             || names.iter().any(|field| field.as_str().is_some_and(|name| name.contains(text)))
     };
+    // A short secret would match by chance. One such as `postgres` is also a word, or a part of the name of the image
+    // or the stack, and hiding it there would give it away.
     let is_searched = |it: &&str| {
         it.len() >= MIN_REPEATED
             && (looks_like_password(it) || (secret::is_distinctive(it) && !is_name(it)))
@@ -112,7 +116,10 @@ fn without_masks(message: &str) -> String {
     message.replace(MASK, "xxx")
 }
 
-/// Returns the ranges of an `error` that repeat a private piece of these free `texts`.
+/// Returns the ranges to mask in a task's `error`, because they quote a private part of its service.
+///
+/// `texts` are the service's variables, labels, options and command words. Each is split into *pieces*, such as the
+/// password and the host of a URL, and a piece is private unless it is known to be public.
 fn quoted_pieces<'t>(
     error: &str,
     texts: impl Iterator<Item = &'t str>,
@@ -121,6 +128,8 @@ fn quoted_pieces<'t>(
     let mut found = Vec::new();
     for piece in texts.flat_map(|text| private.private_pieces(text).into_iter().map(|it| &text[it]))
     {
+        // A piece that looks like a generated key is masked wherever it occurs. Any other could be one of Docker's own
+        // words, so it must match in case too, and stand in the message as a value.
         let is_repeated = |at: &Range<usize>| {
             looks_generated(piece) || (error[at.clone()] == *piece && is_quoted_value(error, at))
         };
@@ -343,24 +352,27 @@ fn in_words(items: &[Value]) -> Vec<Vec<Range<usize>>> {
     found
 }
 
-/// Returns the ranges of secrets in a string field.
+/// Returns the ranges of secrets in the `text` of an Engine API field, which is under `key` in the object `parent`.
 fn in_scalar(text: &str, key: &str, parent: &str) -> Vec<Range<usize>> {
     // IDs and our own hashes look random but are not secrets.
     if key.ends_with("ID") || matches!(key, "Id" | "sha256") {
         return Vec::new();
     }
 
+    // The user names labels and options, so a key such as `db.password` says something about its value.
     let (name, context) = match (key, parent) {
         (_, "Labels") => (Some(key), Context::Label),
         (_, "Options" | "DriverOpts" | "Sysctls") => (Some(key), Context::Option),
         _ => (None, Context::Other),
     };
 
+    // Combine the detectors: those of the lint rules, formats such as tokens, and values with a revealing name.
     let mut found = secret::in_deployed(&Text { name, value: text, context });
     found.extend(secret::shapes(text));
     if let Some(name) = name {
         found.extend(secret::in_variable(name, text));
     }
+    // Docker's messages can quote anything, so also take whatever follows a word such as `password` in them.
     if MESSAGES.contains(&key) {
         found.extend(secret::suspects(text));
     }

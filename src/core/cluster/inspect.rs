@@ -10,15 +10,16 @@ use crate::yaml::{self, Value};
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
 
-/// Returns a problem if the text is another output of `docker node`, which can lack the roles or is not
-/// machine-readable.
+/// Returns a problem if an inventory is an output of `docker node` that cannot be used: that of `ls --format`, which
+/// can lack the roles, or that of `inspect --pretty`, which is not machine-readable.
 pub(super) fn unusable_output(source: SourceId, text: &str) -> Option<Problem> {
     let body = text.trim_start_matches(|c: char| c.is_whitespace() || c == '\u{feff}');
+    // A copied table can begin with the prompt and the command, so its header need not be the first line.
     let mut lines = body.lines().take(3);
     let first = lines.clone().next()?.trim_end();
 
+    // `docker node ls --format json` sorts its keys, so each row starts with `Availability`.
     let is_json_row = first.trim_start_matches('[').starts_with("{\"Availability\":");
-    // A copied table can begin with the prompt and the command.
     let command = if is_json_row || lines.any(is_table_header) {
         "docker node ls --format"
     } else if is_pretty_output(first, body) {

@@ -46,38 +46,41 @@ pub fn of_stack(stack: &Stack, sources: &Sources) -> BTreeSet<NameVariable> {
     stack.services.iter().flat_map(|it| of_service(it, sources)).collect()
 }
 
-/// Returns the variables that supply such names to a `service`.
+/// Returns the variables that supply the image of a `service`, or a host that a reverse proxy serves for it. Examples
+/// are `TAG` in `image: shop:${TAG}`, and `DOMAIN` in `VIRTUAL_HOST=${DOMAIN}`.
 pub fn of_service(service: &Service, sources: &Sources) -> BTreeSet<NameVariable> {
     let mut found = BTreeSet::new();
-    let mut add = |kind, text: &str| {
+    let mut add_variables_in = |kind, text: &str| {
         let uses = substitute(text, &|_| None).uses;
         found.extend(uses.into_iter().map(|it| NameVariable { kind, name: it.name }));
     };
 
     if let Some(image) = service.image.as_ref().and_then(|it| written_string(it.span(), sources)) {
-        add(NameKind::Image, &with_plain_uses(&image));
+        add_variables_in(NameKind::Image, &with_plain_uses(&image));
     }
     for (name, span) in labels_and_variables(service) {
         let Some(written) = written_string(span, sources).filter(|it| it.contains('$')) else {
             continue;
         };
         let written = with_plain_uses(&written);
-        // An item of a list starts with its name.
+        // An item of a list starts with `NAME=`. A `=` after a `(` is inside a Traefik rule instead.
         let value = written
             .split_once('=')
             .filter(|(key, _)| !key.contains('('))
-            .map_or(&*written, |it| it.1);
-        // A variable can also be a whole rule. It then supplies whatever host that has.
+            .map_or(&*written, |(_, value)| value);
+        // A variable can be a whole Traefik rule, as in `rule=${RULE}`, and then supplies whatever host that has. A
+        // sample rule shows whether this label takes one.
         let is_whole_rule = !value.contains('(') && !served_hosts(name, "Host(a)").is_empty();
         let hosts = served_hosts(name, value);
         if hosts.is_empty() && is_whole_rule {
-            add(NameKind::Host, value);
+            add_variables_in(NameKind::Host, value);
         }
         for host in hosts {
-            add(NameKind::Host, host);
+            add_variables_in(NameKind::Host, host);
         }
     }
 
+    // `environment: [VIRTUAL_HOST]` passes a variable on without a `$`. A sample value shows whether it names a host.
     let passed = service.environment.iter().filter(|it| it.from_shell || it.value.is_none());
     let passed = passed.map(|it| &it.name.value).filter(|it| !served_hosts(it, "a").is_empty());
     found.extend(passed.map(|it| NameVariable { kind: NameKind::Host, name: it.clone() }));

@@ -54,6 +54,8 @@ impl Likeness {
         Self::Address,
     ];
 
+    /// Whether this kind of likeness shows that an `entry` of the inventory `file` describes the node at `index` in the
+    /// `live` swarm.
     fn applies(self, entry: &Named<Node>, file: &Cluster, live: &Cluster, index: usize) -> bool {
         let node = &live.nodes[index];
         let has_id = entry.id.value == node.id.value;
@@ -62,17 +64,20 @@ impl Likeness {
             Self::IdAndHostname => has_id && has_hostname,
             Self::Id | Self::FormerId => has_id,
             Self::Hostname => has_hostname,
+            // `birch` matches `birch.example.org`, but only if neither side has a second candidate.
             Self::ShortName => {
                 may_be_same_host(entry, node)
                     && count_namesakes(entry, live) == 1
                     && count_namesakes(node, file) == 1
             }
+            // Only an entry without an `id` is matched by its address. Its ID then defaults to its name.
             Self::Address => {
                 entry.id.value == entry.name.value
                     && !entry.address.value.is_empty()
                     && entry.address.value == node.address.value
             }
         };
+        // A machine that has rejoined the swarm also has an old node, which is down. Only `FormerId` pairs with that.
         is_alike && (self == Self::FormerId || live.living_twin(index).is_none())
     }
 }

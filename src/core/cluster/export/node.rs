@@ -9,10 +9,10 @@ use crate::cluster::export::scalar::{cpus, list, map, memory, scalar};
 use crate::cluster::{Amount, Availability, Cluster, Csi, Generic, Node, NodeStatus};
 use crate::value::constraint::Role;
 
-/// Writes the nodes, and returns the name that each one has in the inventory.
+/// Writes the `nodes` section of an inventory, and returns the name that each node has in it.
 pub(super) fn all(cluster: &Cluster, out: &mut String) -> Vec<String> {
     let names = names(cluster);
-    let owners = owners(cluster);
+    let address_owners = owners(cluster);
     if cluster.nodes.is_empty() {
         out.push_str("nodes: {}\n");
         return names;
@@ -21,7 +21,8 @@ pub(super) fn all(cluster: &Cluster, out: &mut String) -> Vec<String> {
     out.push_str("nodes:\n");
     for (at, (node, name)) in cluster.nodes.iter().zip(&names).enumerate() {
         let address = node.value.address.value.as_str();
-        let own = if owners.get(address) == Some(&at) { address } else { "" };
+        // A machine that has rejoined the swarm is listed twice. Only its current entry gets the address.
+        let own = if address_owners.get(address) == Some(&at) { address } else { "" };
         let lines = node_lines(&node.value, name, own);
         let _ = writeln!(out, "  {}:\n    {}", scalar(name), lines.join("\n    "));
     }

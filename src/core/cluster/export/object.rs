@@ -9,19 +9,20 @@ use crate::cluster::{Cluster, Network, Service, Task, TaskState};
 use crate::swarm::spec::{GenericResource, Mode, PortConfig, Reservations};
 use crate::value::keyword::ServiceMode;
 
+/// Writes the `networks` section of an inventory, with each name once.
 pub(super) fn networks(cluster: &Cluster, out: &mut String) {
     let Some(all) = &cluster.networks else { return out.push_str("# networks: not known\n") };
     let is_swarm = |it: &Network| it.scope.value == "swarm";
-    // If two networks have the same name, keep the swarm-scoped one.
-    let ours: FxHashSet<&str> =
+    let swarm_scoped: FxHashSet<&str> =
         all.iter().filter(|it| is_swarm(&it.value)).map(|it| it.name.value.as_str()).collect();
 
     let mut seen = FxHashSet::default();
     let mut lines = String::new();
     for entry in all {
         let name = entry.name.value.as_str();
-        let is_listed =
-            is_swarm(&entry.value) || !(BUILT_IN_NETWORKS.contains(&name) || ours.contains(name));
+        // Omit a local network that every host has, such as `bridge`, or whose name a swarm-scoped one has too.
+        let is_listed = is_swarm(&entry.value)
+            || !(BUILT_IN_NETWORKS.contains(&name) || swarm_scoped.contains(name));
         if is_listed && seen.insert(name) {
             let _ = writeln!(lines, "  {}: {{{}}}", scalar(name), network(&entry.value));
         }
@@ -36,10 +37,13 @@ fn block(key: &str, empty: &str, lines: &str, out: &mut String) {
     };
 }
 
+/// Formats the keys of a network for an inventory, such as `driver: overlay, attachable: true`.
 fn network(network: &Network) -> String {
     let mut parts = vec![format!("driver: {}", scalar(&network.driver.value))];
-    let usual = if network.driver.value == "overlay" { "swarm" } else { "local" };
-    if network.scope.value != usual && ["swarm", "local"].contains(&network.scope.value.as_str()) {
+    // An inventory infers a missing scope from the driver, and accepts no scope other than these two.
+    let implied = if network.driver.value == "overlay" { "swarm" } else { "local" };
+    let is_accepted = ["swarm", "local"].contains(&network.scope.value.as_str());
+    if network.scope.value != implied && is_accepted {
         parts.push(format!("scope: {}", network.scope.value));
     }
     for (key, is_so) in [("attachable", network.attachable), ("encrypted", network.encrypted)] {
@@ -114,6 +118,7 @@ fn service(service: &Service) -> String {
     fields.join(", ")
 }
 
+/// Formats what each task of a service reserves, as `key: value` entries for an inventory. An amount of 0 is unset.
 fn reservations(reserved: &Reservations) -> Vec<String> {
     let mut parts = Vec::new();
     if reserved.nano_cpus > 0 {
@@ -123,6 +128,7 @@ fn reservations(reserved: &Reservations) -> Vec<String> {
         parts.push(memory(reserved.memory_bytes));
     }
 
+    // A service can only reserve a number of units, such as `gpu: 2`, and not a unit by its name.
     let kind = |resource: &GenericResource| {
         let counted = resource.discrete_resource_spec.as_ref()?;
         Some(format!("{}: {}", scalar(&counted.kind), counted.value.max(0)))

@@ -182,12 +182,14 @@ fn existing<T>(
     reader.whole(|reader| read(reader, Some(node)))
 }
 
-/// Reads all sections of an inventory, into the result or into `facts`.
+/// Reads all sections of an inventory such as `nodes.yml`. `shared-paths` goes into `facts`, and the rest into the
+/// returned cluster.
 fn root(reader: &mut InventoryReader, node: &yaml::Node, facts: &mut InventoryFacts) -> Cluster {
     let root = reader.record("the inventory", node, &keys::ROOT);
     let mut cluster = Cluster { settings: settings(reader, root), ..Cluster::default() };
     let (defaults, default_firewall) = defaults(reader, root);
     cluster.defaults = defaults;
+    // Nodes can also be listed by their role, under `managers` and `workers`.
     for key in std::iter::once("nodes").chain(node::GROUPS.map(|(key, _)| key)) {
         cluster.nodes.extend(node::all(reader, key, root.get(key), &cluster.defaults));
     }
@@ -197,6 +199,7 @@ fn root(reader: &mut InventoryReader, node: &yaml::Node, facts: &mut InventoryFa
 
     read_shared_paths(reader, root, &mut facts.shared_paths);
 
+    // A missing section means that its objects are unknown, but a key without a value means that there are none.
     cluster.secrets = existing(reader, root, "secrets", |reader, it| reader.texts("secrets", it));
     cluster.configs = existing(reader, root, "configs", |reader, it| reader.texts("configs", it));
     cluster.volumes = existing(reader, root, "volumes", object::volumes);

@@ -34,19 +34,22 @@ pub(super) fn all(
     found
 }
 
-/// Sets the roles that depend on context: a node without one gets that of its section `key`, and
-/// `follower` can mean either role.
+/// Sets the roles that depend on where the `nodes` are listed, which is under the inventory's `key`.
+///
+/// Under `managers` or `workers`, a node gets that role if it has none, or has the ambiguous `role: follower`.
+/// Elsewhere, a follower has been read as a worker, and that is corrected if the section also says `role: worker`.
 fn infer_roles(reader: &InventoryReader, key: &str, nodes: &mut [Named<Node>]) {
-    let role_of = |node: &Node| {
+    // The parsed role cannot tell `worker` from `follower` or from a missing key, so look at the file's text.
+    let written_role = |node: &Node| {
         let written = reader.text.get(node.role.span().range()).unwrap_or_default();
         written.trim_matches(['"', '\'']).to_ascii_lowercase()
     };
     let of_group = GROUPS.iter().find(|(group, _)| *group == key);
     // Next to workers, `follower` is Raft's word for a manager that does not lead.
-    let has_workers = nodes.iter().any(|node| role_of(node) == "worker");
+    let has_workers = nodes.iter().any(|node| written_role(node) == "worker");
 
     for node in nodes {
-        match (role_of(node).as_str(), of_group) {
+        match (written_role(node).as_str(), of_group) {
             ("" | "follower", Some((_, role))) => {
                 node.value.role = Spanned::new(*role, node.name.place);
             }

@@ -159,6 +159,8 @@ impl InventoryReader<'_> {
         self.word_of(key, record.get(key)?, known, read)
     }
 
+    /// Reads the keyword in `node`, the value of `key`, with `read`. Ignores its case, and accepts aliases such as
+    /// `drained` for `drain`. If it is invalid, reports a problem that lists the `known` keywords.
     pub(super) fn word_of<T>(
         &mut self,
         key: &str,
@@ -179,6 +181,8 @@ impl InventoryReader<'_> {
         None
     }
 
+    /// Reads the whole number under `key`, which may be written as `4.0`. Reports a value that has another type or is
+    /// outside `range`.
     pub(super) fn number(
         &mut self,
         record: InventoryRecord,
@@ -212,9 +216,10 @@ impl InventoryReader<'_> {
         };
 
         let text = spelling::cpus(&plain(&node.value));
-        let fits = |it: &f64| (0.0..MAX_CPUS).contains(it);
-        let rough = text.parse::<f64>().ok().is_none_or(|it| fits(&it));
-        let number = cpus::read(&text).ok().filter(|it| rough && *it >= 0);
+        // As in Docker, `cpus::read` wraps around on overflow, so check the range with a float. That does not work for
+        // a fraction such as `1/2`, which is let through.
+        let is_in_range = text.parse::<f64>().ok().is_none_or(|it| (0.0..MAX_CPUS).contains(&it));
+        let number = cpus::read(&text).ok().filter(|it| is_in_range && *it >= 0);
         if number.is_none() {
             self.bad(key, text, node.span());
         }
@@ -231,8 +236,9 @@ impl InventoryReader<'_> {
 
         let text = plain(&node.value);
         let number = size::read(&spelling::memory(&text)).ok().filter(|it| *it >= 0);
-        let is_bare = !text.contains(|it: char| it.is_alphabetic());
-        if is_bare && number.is_some_and(|it| (1..MIN_MEMORY_WITHOUT_UNIT).contains(&it)) {
+        // `memory: 8` would be 8 bytes, so its unit was probably forgotten. 0 is the same in every unit.
+        let lacks_unit = !text.contains(|it: char| it.is_alphabetic());
+        if lacks_unit && number.is_some_and(|it| (1..MIN_MEMORY_WITHOUT_UNIT).contains(&it)) {
             let wanted = "an amount of memory with its unit, such as 8GiB";
             let kind = Kind::WrongType { key: key.to_owned(), wanted, found: "a number" };
             self.report(kind, node.span());

@@ -29,6 +29,8 @@ fn node() -> Value {
     node
 }
 
+/// Returns the JSON Schema of an inventory mapping with these `keys`. Like the inventory's reader, it also accepts an
+/// empty value, and extension keys that start with `x-`.
 fn record(keys: &'static [InventoryKey]) -> Value {
     let mut properties = Map::new();
     for key in keys {

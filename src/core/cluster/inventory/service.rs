@@ -61,7 +61,7 @@ fn json(node: &Node) -> serde_json::Value {
         Value::Bool(it) => (*it).into(),
         Value::Int(it) => (*it).into(),
         Value::Uint(it) => (*it).into(),
-        // Some programs write integers as floats, such as `4.0`.
+        // Some programs write integers as floats, such as `4.0`. Those are exact up to 2^53, which is just above 9e15.
         Value::Float(it) if it.fract() == 0.0 && it.abs() < 9e15 => (*it as i64).into(),
         Value::Float(it) => (*it).into(),
         Value::Timestamp(it) => it.rfc3339.clone().into(),
@@ -122,8 +122,10 @@ fn mode(reader: &mut InventoryReader, record: InventoryRecord) -> Mode {
     Mode::new(mode.map_or(ServiceMode::Replicated, |it| it.value), replicas)
 }
 
+/// Reads the `reservations` of a service in an inventory, into the form of the Engine API, where 0 means unset.
 fn reservations(reader: &mut InventoryReader, record: InventoryRecord) -> Option<Resources> {
     let record = reader.record("reservations", record.get("reservations")?, &RESERVATIONS);
+    // A service can only reserve a number of units, so a list of named ones stands for its length.
     let count = |it: Generic| match it.amount {
         Amount::Count(value) => (it.kind, value),
         Amount::Named(names) => (it.kind, names.len() as i64),
@@ -142,6 +144,8 @@ fn reservations(reader: &mut InventoryReader, record: InventoryRecord) -> Option
     Some(Resources { reservations: Some(reservations), ..Resources::default() })
 }
 
+/// Reads a published port of a service in an inventory, such as `{published: 80, mode: host}`. A missing or invalid key
+/// becomes 0 or an empty string, which mean unset in the Engine API.
 fn port(reader: &mut InventoryReader, node: &Node) -> PortConfig {
     let record = reader.record("ports", node, &PUBLISHED);
     let mut port = |key| reader.number(record, key, 1..=65535).map_or(0, |it| it.value as u32);

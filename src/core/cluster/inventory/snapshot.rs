@@ -113,27 +113,34 @@ fn network(node: &Node) -> Option<Named<Network>> {
     Some(Named { name: named(node.get("Name")?), value })
 }
 
-/// Reads a task. Returns `None` if it has no node or its service is unknown.
-fn task(node: &Node, ids: &FxHashMap<&str, &str>, nodes: &FxHashMap<&str, usize>) -> Option<Task> {
-    let service = ids.get(text(node, "ServiceID"))?;
-    let on = node.get("NodeID").filter(|field| field.as_text().is_some_and(|id| !id.is_empty()))?;
+/// Reads an `item` of a snapshot's tasks. Returns `None` if its service is unknown, or it is not assigned to a node.
+/// Both maps have IDs as their keys.
+fn task(
+    item: &Node,
+    service_names: &FxHashMap<&str, &str>,
+    node_indexes: &FxHashMap<&str, usize>,
+) -> Option<Task> {
+    let service = service_names.get(text(item, "ServiceID"))?;
+    let node_id =
+        item.get("NodeID").filter(|field| field.as_text().is_some_and(|id| !id.is_empty()))?;
 
     let state = |word: &str| TaskState::read(word).unwrap_or(TaskState::New);
-    let status = node.get("Status").map_or_default(|it| text(it, "State"));
-    let slot = match node.get("Slot").map(|it| &it.value) {
+    let status = item.get("Status").map_or_default(|it| text(it, "State"));
+    // 0 counts as no slot, which is what the tasks of a global service have.
+    let slot = match item.get("Slot").map(|it| &it.value) {
         Some(Value::Int(it)) => u64::try_from(*it).ok().filter(|it| *it > 0),
         _ => None,
     };
 
-    let place = ValueLocation::at(node.span());
+    let place = ValueLocation::at(item.span());
     Some(Task {
         service: Spanned::new((*service).to_owned(), place),
-        node: named(on),
-        node_index: nodes.get(on.as_text().unwrap_or_default()).copied(),
+        node: named(node_id),
+        node_index: node_indexes.get(node_id.as_text().unwrap_or_default()).copied(),
         slot,
         count: 1,
         state: state(status),
-        desired: state(text(node, "DesiredState")),
+        desired: state(text(item, "DesiredState")),
     })
 }
 

@@ -30,8 +30,9 @@ fn is_header(line: &str) -> bool {
     line.trim_start_matches('\u{feff}').split_whitespace().take(HEADER.len()).eq(HEADER)
 }
 
-/// Reads the nodes, and reports each row that does not describe one.
+/// Reads the nodes from the table that `docker node ls` prints, and reports each row that does not describe one.
 pub(super) fn read(source: SourceId, text: &str) -> (Cluster, Vec<Problem>) {
+    // `part` is a slice of `text`, so the difference of their addresses is its offset.
     let span_of = |part: &str| {
         let start = part.as_ptr().addr() - text.as_ptr().addr();
         Span::new(source, start, start + part.len())
@@ -41,13 +42,14 @@ pub(super) fn read(source: SourceId, text: &str) -> (Cluster, Vec<Problem>) {
     let mut cluster = Cluster::default();
     let mut problems = Vec::new();
     let rows = text.lines().skip_while(|it| !is_header(it)).skip(1);
+    // A table that was copied from a terminal can end with the next prompt, or with `Connection to m1 closed.`
     for row in rows.filter(|it| has_content(it) && !is_prompt(it) && !is_ssh_farewell(it)) {
         // A star marks the node on which the command ran.
         let words = row.split_whitespace().filter(|it| *it != "*");
         let cells: Vec<_> =
             words.map(|it| Spanned::new(it.to_owned(), ValueLocation::at(span_of(it)))).collect();
 
-        // A node that has never connected has no hostname, so its ID stands in.
+        // The hostname is in cell 1. A node that has never connected has none, so its ID in cell 0 stands in.
         let node = node(&cells, 1).or_else(|| node(&cells, 0));
         if let Some(node) = node {
             cluster.nodes.push(Named { name: node.hostname.clone(), value: node });
@@ -60,9 +62,12 @@ pub(super) fn read(source: SourceId, text: &str) -> (Cluster, Vec<Problem>) {
     (cluster, problems)
 }
 
-/// Reads a row, given the index of the cell with its hostname.
+/// Reads the words of a row of `docker node ls`, such as `ID m1 Ready Active Leader 28.2.2`, given the index of its
+/// hostname. Returns `None` if they do not describe a node.
 fn node(cells: &[Spanned<String>], hostname_at: usize) -> Option<Node> {
     let [hostname, state, availability, rest @ ..] = cells.get(hostname_at..)? else { return None };
+    // A worker has no manager status, and old clients print no Engine version. A version looks like `28.2.2`, or like
+    // `dev` for a build from source.
     let is_version = |cell: &Spanned<String>| cell.contains('.') || cell.contains("dev");
     let (manager_status, engine) = match rest {
         [] => (None, None),

@@ -39,7 +39,7 @@ pub(super) fn all(
         .map(|listed| listed.iter().map(|it| it.name.value.as_str()).collect());
 
     let items = reader.items("tasks", node);
-    let mut tasks: Vec<Task> = items.iter().filter_map(|it| one(reader, it)).collect();
+    let mut tasks: Vec<Task> = items.iter().filter_map(|it| read_task(reader, it)).collect();
     for task in &mut tasks {
         task.node_index = nodes.get(task.node.value.as_str()).copied();
         if task.node_index.is_none() {
@@ -57,15 +57,18 @@ pub(super) fn all(
     tasks
 }
 
-fn one(reader: &mut InventoryReader, node: &Node) -> Option<Task> {
+/// Reads an item of the inventory's `tasks`, such as `{service: shop_web, node: web1}`. The caller looks up its
+/// `node_index`.
+fn read_task(reader: &mut InventoryReader, node: &Node) -> Option<Task> {
     let record = reader.record("tasks", node, &TASK);
+    // `record` reports an item of the wrong type, so don't report its keys as missing too.
     node.as_map()?;
-    let most = i64::MAX as u64;
+    let max_slot = i64::MAX as u64;
     let task = Task {
         service: required(reader, record, "service", node)?,
         node: required(reader, record, "node", node)?,
         node_index: None,
-        slot: reader.number(record, "slot", 0..=most).map(|it| it.value),
+        slot: reader.number(record, "slot", 0..=max_slot).map(|it| it.value),
         count: reader.number(record, "count", 0..=MAX_COUNT).map_or(1, |it| it.value),
         state: state(reader, record, "state"),
         desired: state(reader, record, "desired_state"),

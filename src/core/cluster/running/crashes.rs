@@ -21,13 +21,18 @@ pub(super) const BETWEEN_CRASHES_MARK: &str = "BetweenCrashes";
 /// The field that marks a task which [was interrupted](TaskExpectation::was_interrupted).
 pub(super) const INTERRUPTED_MARK: &str = "Interrupted";
 
-/// Adds both marks to the tasks of a snapshot. `now` is the time of the manager, in milliseconds since 1970.
+/// Records in the status of a snapshot's tasks what only their times show. A task is *interrupted* if it worked until
+/// something like a reboot ended it. It is *between crashes* if it follows a crash loop and has not yet lived clearly
+/// longer than the crashed tasks.
+///
+/// `now` is the time of the manager, in milliseconds since 1970.
 pub(crate) fn mark_tasks(snapshot: &mut Snapshot, now: u64) {
     let services: FxHashMap<String, &Value> =
         snapshot.services.iter().flatten().map(|it| (text(it, "/ID"), it)).collect();
 
     let mut slots: BTreeMap<_, Vec<&mut Value>> = BTreeMap::new();
     for task in snapshot.tasks.iter_mut().flatten() {
+        // The tasks of a global service have no slot, and replace each other on their node.
         let slot = task["Slot"].as_u64().map_or_else(|| text(task, "/NodeID"), |it| it.to_string());
         slots.entry((text(task, "/ServiceID"), slot)).or_default().push(task);
     }
@@ -59,14 +64,17 @@ fn was_interrupted(task: &Value, successor: &Value, service: &Value) -> bool {
     expectation(task, service).was_interrupted(ReplacedTask { state, error, life, replaced_after })
 }
 
-/// Whether a task follows crashes of its version among the `earlier` ones of its slot, and has not outlived them. It
-/// may still run, or may have been replaced.
+/// Whether a `task` that has not crashed is probably just the next round of a crash loop: the tasks directly before it
+/// crashed with the same spec, and it has not lived clearly longer than they did.
+///
+/// `earlier` has the previous tasks of its slot, the oldest first.
 fn is_between_crashes(task: &Value, earlier: &[&mut Value], service: &Value, now: u64) -> bool {
     let update = UpdateState::read(&text(service, "/UpdateStatus/State"));
     let is_paused = update.is_paused();
     let (age, min_crashes) = match state(task) {
         // A single crash is no loop, unless it has stopped the update.
         TaskState::Running => (age_at(task, now), if is_paused { 1 } else { 2 }),
+        // Swarm has stopped this task, so it cannot get any older. Here, one crash before it is enough.
         TaskState::Shutdown => (life(task), 1),
         _ => return false,
     };

@@ -42,7 +42,8 @@ struct RunningDatabase {
     earlier: Vec<TaskTimes>,
 }
 
-/// Marks each task that crashed during an outage of its database, if that outage is over.
+/// Marks each task that crashed while a database that it connects to was down, if that database runs again. The mark
+/// names the database, and tells such a crash from that of a bad release.
 pub(crate) fn mark_crashes_without_database(snapshot: &mut Snapshot) {
     let (Some(services), Some(tasks)) = (&snapshot.services, &mut snapshot.tasks) else { return };
     let has_crashed = |task: &Value| task["Status"]["State"] == "failed";
@@ -55,6 +56,7 @@ pub(crate) fn mark_crashes_without_database(snapshot: &mut Snapshot) {
     for task in tasks.iter_mut().filter(|it| has_crashed(it)) {
         let Some(crash) = TaskTimes::of(task) else { continue };
         let mut down = databases.iter().filter(|it| it.was_down_during(crash)).peekable();
+        // Only parse the spec of the task's service if some database was down at the time.
         let client = down.peek().and_then(|_| spec_of(by_id.get(&text(task, "/ServiceID"))?));
         if let Some(missed) = client.and_then(|client| down.find(|it| calls(&client, &it.spec))) {
             task["Status"][MISSED_DATABASE_MARK] = missed.spec.name.as_str().into();
@@ -87,16 +89,19 @@ impl TaskTimes {
 }
 
 impl RunningDatabase {
+    /// Reads from the `tasks` of a database `service` since when it has been up, and when its earlier tasks ran.
+    /// Returns `None` if no task is running, or if the service cannot be read.
     fn of(service: &Value, tasks: &[&Value]) -> Option<Self> {
         let is_running = |task: &Value| task["Status"]["State"] == "running";
         let (wanted, ended): (Vec<&Value>, Vec<&Value>) =
             tasks.iter().copied().partition(|it| it["DesiredState"] == "running");
         let running = wanted.into_iter().filter(|it| is_running(it));
+        // `changed` is when a task reached its state, so this is the task that has been running for longest.
         let current = running.filter_map(TaskTimes::of).min_by_key(|it| it.changed)?;
 
         let earlier = ended.into_iter().filter_map(|task| {
             let times = TaskTimes::of(task)?;
-            // A dead node never reports the end of its task.
+            // A dead node never reports the end of its task, so assume that it ended when the current one was created.
             Some(if is_running(task) {
                 TaskTimes { changed: current.created, ..times }
             } else {

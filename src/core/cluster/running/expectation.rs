@@ -88,23 +88,30 @@ impl TaskExpectation {
             && life.saturating_sub(self.restart_delay) >= MIN_WORK
     }
 
-    /// Whether a task worked until something else ended it, such as a reboot of its node. Its end then says nothing
-    /// about its version.
+    /// Whether a task that seems to have failed really worked until something else ended it, such as a reboot of its
+    /// node. Its end then says nothing about its version. Times are in milliseconds.
     pub(crate) fn was_interrupted(self, task: ReplacedTask) -> bool {
+        // A rejected task never ran, and an unhealthy one did not work.
         let is_candidate = self.is_failure(task.state, task.error)
             && task.state != TaskState::Rejected
             && !task.error.is_unhealthy();
-        if !is_candidate || self.lifetime == Lifetime::OneShot || self.is_scheduled() {
+        // A job or a scheduled script has only worked if it ends well, however long it ran.
+        let must_complete = self.lifetime == Lifetime::OneShot || self.is_scheduled();
+        if !is_candidate || must_complete {
             return false;
         }
+        // Many workers exit with 0 after some work to free their memory, and rely on Swarm to start them again.
         if self.was_recycled(task.state, task.life) {
             return true;
         }
 
+        // The task ran until it ended or was replaced, and only started after the restart delay.
         let uptime = task.life.min(task.replaced_after).saturating_sub(self.restart_delay);
         // A node that comes back reports the tasks that Swarm has replaced in the meantime as failed.
         let is_reported_late = task.state == TaskState::Failed
             && task.life > task.replaced_after.saturating_add(CLOCK_SKEW);
+        // If its node was away, it is enough that the task got past its startup. Otherwise, it must have run for too
+        // long to be a part of a crash loop.
         uptime > if is_reported_late { STARTUP } else { MAX_CRASH_LIFE }
     }
 }

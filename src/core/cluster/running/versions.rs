@@ -277,17 +277,20 @@ impl<'a> ServiceVersions<'a> {
         })
     }
 
-    /// Judges some of the tasks, which are sorted from the oldest to the newest.
+    /// Says whether the `tasks` of one version, or of one slot, show that it serves, has failed or has completed. They
+    /// are sorted from the oldest to the newest.
     pub(super) fn state_of_tasks(self, tasks: &[&RunningTask]) -> VersionState {
         if tasks.iter().any(|it| it.serves()) {
             return VersionState::Serves;
         }
 
+        // Nothing serves, so the newest task with a result decides: one that completed, failed or was stopped.
         let Some(newest) = self.results(tasks).next_back() else {
             return VersionState::NotKnownToFail;
         };
 
-        // The successor of a scheduled script only waits for its next run.
+        // An exit with 0 is no completion if Swarm wants another task to run. The exception is a script that a long
+        // restart delay schedules, whose successor only waits for the next run.
         let has_successor =
             !self.expectation.is_scheduled() && tasks.iter().any(|it| it.is_wanted());
         if self.has_failed(newest) {
