@@ -37,14 +37,18 @@ impl Problem {
             || matches!(self.fact, StackProblemDetails::DuplicateKey { .. })
     }
 
+    /// Returns the group of errors with which Docker prints this problem in one message.
     pub(super) fn together(&self) -> ErrorGroup {
         let is_converting = self.refusal.as_ref().is_some_and(|it| it.step == Step::Services);
         match &self.fact {
             StackProblemDetails::ForbiddenKey { .. } => ErrorGroup::Forbidden,
+            // These don't come from the decoder's list of errors: Docker panics, or fails to write a timestamp as JSON.
             StackProblemDetails::Undecodable {
                 fault: Undecodable::Crash(_) | Undecodable::TimeZone,
                 ..
             } => ErrorGroup::Alone,
+            // A value such as `cpus` is parsed only when the decoded service is converted to a spec, and Docker stops
+            // at the first error there.
             StackProblemDetails::Value { .. } if is_converting => ErrorGroup::Alone,
             StackProblemDetails::Value { .. }
             | StackProblemDetails::OutOfRange { .. }

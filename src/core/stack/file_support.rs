@@ -81,10 +81,12 @@ impl FileReader {
     }
 }
 
-/// Returns whether and how a service can read the value of `variable` from a file.
+/// Returns whether and how a service can read the value of `variable` from a file, as the `postgres` image reads
+/// `POSTGRES_PASSWORD` from the file that `POSTGRES_PASSWORD_FILE` names.
 pub fn file_support(service: &Service, variable: &str) -> FileSupport {
     let image = text(service.image.as_ref());
     let Some(row) = file_variable(image, variable) else { return FileSupport::Unknown };
+    // In the table of images, a row without a name means that the image is known to lack a file variable.
     let Some(name) = row.name else {
         return FileSupport::Lacks {
             is_verified: row.verified,
@@ -93,6 +95,7 @@ pub fn file_support(service: &Service, variable: &str) -> FileSupport {
             since: later_version(image, variable),
         };
     };
+    // It is usually the image's start script that reads the file, and `entrypoint` or `command` can bypass that.
     if !starts_as_usual(service) {
         return FileSupport::Bypassed(name);
     }
@@ -100,6 +103,7 @@ pub fn file_support(service: &Service, variable: &str) -> FileSupport {
     // A variable in the tag hides the version.
     let may_be_too_old =
         FieldValue::of(service.image.as_ref()).is_unknown() && depends_on_version(image, variable);
+    // The numeric ID in `user: "1000:1000"` overrides the image's user.
     let user = text(service.user.as_ref()).split(':').next().and_then(|it| it.parse().ok());
     FileSupport::Reads(FileReader {
         image: image.to_owned(),
@@ -111,11 +115,16 @@ pub fn file_support(service: &Service, variable: &str) -> FileSupport {
         is_verified: row.verified && !may_be_too_old,
         both: row.both,
         modes: row.modes,
+        // The owner only matters if the image demands a mode such as `0400`. Root owns a secret by default.
         owner: user.or(row.uid).filter(|it| *it != 0 && !row.modes.is_empty()),
     })
 }
 
-/// Returns the other variables in the group of `variable` that a service sets to plain values.
+/// Returns the variables that a service sets to plain values, and that have to move into files together with
+/// `variable`.
+///
+/// Some programs ignore a whole group of variables if only some come from files, as Nextcloud does with
+/// `MYSQL_DATABASE`, `MYSQL_USER` and `MYSQL_PASSWORD`.
 fn plain_siblings(service: &Service, variable: &str) -> Vec<&'static str> {
     let names = || service.environment.iter().map(|it| it.name.as_str());
     let is_set = |name: &String| names().any(|it| it.trim_end_matches("_FILE") == name);
@@ -125,6 +134,7 @@ fn plain_siblings(service: &Service, variable: &str) -> Vec<&'static str> {
         program_for_image(text(service.image.as_ref())).into_iter().flat_map(|it| &it.file_groups);
     groups
         .filter(|group| {
+            // Any mix works if the service sets all the variables in `unless`.
             group.variables.iter().any(|it| it == variable) && !group.unless.iter().all(is_set)
         })
         .flat_map(|group| group.variables.iter().map(String::as_str))
@@ -147,21 +157,26 @@ fn starts_as_usual(service: &Service) -> bool {
     let entrypoint =
         start.and_then(|it| it.entrypoint.first()).map_or(USUAL_ENTRYPOINT, |it| program_name(it));
 
+    // Split the items into words, to see into a script such as `sh -c "…"` too.
     let items = service.entrypoint.iter().chain(&service.command).flatten();
     let pieces = items.flat_map(|argument| {
         argument.split(|character: char| character.is_whitespace() || "\"';".contains(character))
     });
     let words: Vec<&str> = pieces.filter(|it| !it.is_empty()).collect();
+    // Find the arguments that the image's entrypoint gets.
     let arguments = match words.iter().rposition(|it| program_name(it) == entrypoint) {
         Some(at) => &words[at + 1..],
+        // The service has replaced that entrypoint, and doesn't call it.
         None if service.entrypoint.is_some() => return false,
         None => &words[..],
     };
 
+    // Without arguments, with an option first, or with a wrapper's `"$@"`, no other program is named.
     let Some(first) = arguments.first().filter(|it| !it.starts_with('-') && **it != "$@") else {
         return true;
     };
     match start.map_or(&[][..], |it| &it.servers) {
+        // If the image's server commands are not listed, accept anything but a shell or a shell script.
         [] => !is_shell(first) && first.rsplit('.').next() != Some("sh"),
         servers => servers.iter().any(|it| it == first),
     }

@@ -143,6 +143,8 @@ fn read(recipe: &Recipe, context: Option<&Path>, disk: &dyn Files) -> Option<Ima
     Some(config)
 }
 
+/// Returns the text of the scripts that an image's `ENTRYPOINT` and `CMD` run, by their paths in the image. Finds only
+/// those that the Dockerfile copies from the build `context`, as with `COPY start.sh /`.
 fn start_scripts(
     config: &ImageConfig,
     context: &Path,
@@ -156,6 +158,7 @@ fn start_scripts(
         let origins = config.layout.origins_in_context(&path);
         let mut files = origins.iter().map(|it| context.join(it.trim_start_matches('/')));
         let text = files.find_map(|it| read_text(&source::normalize_path(&it), disk))?;
+        // A file with a NUL byte is a binary, not a script.
         (!text.contains('\0')).then_some((path, text))
     };
     programs.flat_map(|it| config.program_paths(&it.text)).filter_map(script_at).collect()

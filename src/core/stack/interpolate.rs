@@ -325,19 +325,23 @@ impl<'a> Interpolation<'a> {
         value
     }
 
-    /// Writes `${NAME}` for a mark in a value, or for the whole value if the mark is not found there.
+    /// Writes `${NAME}` for a *mark* in a value, and records that name as unknown. A mark is text that a script
+    /// replaces before the deploy: `web:{{ TAG }}` becomes `web:${TAG}`.
     fn replace_mark(&mut self, value: &str, mark: Span) -> String {
         let written = &self.file_text(mark)[mark.range()];
         let name = substitution_markers::name(written);
+        // This is how the mark appears in the parsed value, with `_` for the characters that YAML would interpret.
         let masked = substitution_markers::masked(written);
         let placeholder = format!("${{{name}}}");
         self.values.names.extend([&name]);
 
         if value.contains(&placeholder) {
+            // The same mark occurs earlier in the value, and all its occurrences were replaced then.
             value.to_owned()
         } else if value.contains(&masked) {
             value.replace(&masked, &placeholder)
         } else {
+            // The mark can't be located in the value, so all of the value is unknown.
             placeholder
         }
     }
@@ -352,14 +356,16 @@ impl<'a> Interpolation<'a> {
         }
     }
 
-    /// Returns the node for a string with an unknown part. Rules still judge an image if only its tag is
-    /// unknown.
+    /// Records that the string at `place` has a part that only the deploy knows, and returns the node that stands for
+    /// it. `path` has the keys that lead to the string.
     fn unknown_value(&mut self, text: String, place: ValueLocation, path: &[&str]) -> Node {
-        let is_tag = is_image(path) && has_known_name(&text);
+        // An image such as `postgres:${TAG}` is not marked as unset, so that rules can still judge it by its name.
+        let is_only_tag_unknown = is_image(path) && has_known_name(&text);
         self.given.push(place.span);
         self.values.texts.insert(place.span, text.clone());
 
-        // A stand-in keeps the key present. An external object needs no further keys.
+        // Where Docker expects a number or a boolean, as for `replicas: ${COUNT}`, a stand-in of that type keeps the
+        // key present and valid. `external` becomes true, because an external object needs no further keys.
         let value = match Cast::for_path(&path.join(".")) {
             None => Value::Text(text),
             Some(Cast::Integer) => Value::Int(1),
@@ -368,10 +374,15 @@ impl<'a> Interpolation<'a> {
         };
         Node::new(
             value,
-            ValueLocation { written: SourceMapping::Interpolated { unset: !is_tag }, ..place },
+            ValueLocation {
+                written: SourceMapping::Interpolated { unset: !is_only_tag_unknown },
+                ..place
+            },
         )
     }
 
+    /// Reports the `error` with which Docker fails to interpolate `text`, such as an unset `${TAG:?}` or an unclosed
+    /// `${TAG`. The problem points at that expression in the file.
     fn refuse(&mut self, error: &Error, text: &str, place: ValueLocation, path: &[&str]) {
         let range = error.range.clone();
         let fact = match &error.kind {

@@ -8,12 +8,14 @@ use crate::stack::{Problem, Stack, StackProblemDetails, placeholder};
 use crate::value::{image, port};
 
 impl Stack {
-    /// Whether Docker finds a problem whatever the unknown parts of its text are.
+    /// Whether a problem in a string with a variable remains whatever value the deploy gives that variable.
     pub(super) fn holds_for_any_value(&self, problem: &Problem) -> bool {
         match &problem.fact {
-            // An unknown part is taken to be a word, which closes no quote.
+            // A variable is taken to be a word, so it doesn't close the quote in `command: echo "${NAME}`. And a global
+            // service can't have `replicas: ${COUNT}`, whatever the number is.
             StackProblemDetails::Value { reason: Misread::Command(_), .. }
             | StackProblemDetails::ReplicasWithoutReplicated { .. } => true,
+            // No value repairs a port such as `${PORT}:http`, whose known container port is invalid.
             StackProblemDetails::Shape(violation)
                 if matches!(violation.kind, ViolationKind::InvalidPort) =>
             {
@@ -37,12 +39,14 @@ impl Stack {
         }
 
         let uses = self.variables.iter().filter(|it| it.place.span == problem.span);
-        // Docker takes all that precedes the dash for the name of the variable.
+        // Docker takes all that precedes the dash for the name of the variable, so that name includes the `?`.
         let (garbled, others): (Vec<_>, Vec<_>) = uses.partition(|it| it.name.contains('?'));
         if garbled.is_empty() {
             return false;
         }
 
+        // Without other variables, the invalid text is exactly what Docker gets. With them, the known parts alone must
+        // make it invalid.
         let is_constant = others.is_empty() && !self.is_unknown(problem.span);
         let mut images = self.services.iter().filter_map(|it| it.image.as_ref());
         is_constant || images.any(|it| it.span() == problem.span && is_never_an_image(&it.value))

@@ -121,7 +121,8 @@ fn read_documents(documents: Vec<(SourceId, Document)>, stack: &mut Stack) -> Ve
     files
 }
 
-/// Interpolates the files, combines them, and decodes the result as the only file that Docker reads.
+/// Decodes `files` that a tool such as `docker compose config` turns into one before Docker reads them. Substitutes the
+/// variables in each, merges them with `combine`, and decodes the result.
 fn decode_combined(
     files: &mut [File],
     combine: CombineFiles,
@@ -135,6 +136,7 @@ fn decode_combined(
         }
     }
 
+    // The tool has replaced the variables, so Docker sees none, and the result is not interpolated again.
     Arc::make_mut(&mut stack.unknown).is_substituted = true;
     let root = combine(files, sources);
     let source = root.span().source;
@@ -195,17 +197,21 @@ fn merge_sections(sections: Vec<FileSections>, stack: &mut Stack) {
     stack.extras = merged.extras;
 }
 
-/// Records the files of secrets and configs that only the deploy has.
+/// Records the files of secrets and configs that this checkout lacks, but that the deploy may have, such as a file that
+/// Git ignores or that a script creates.
 fn find_files_elsewhere(stack: &mut Stack, disk: &dyn Files) {
     let elsewhere = &stack.unknown.files;
+    // By default, every file must exist here.
     if *elsewhere == Elsewhere::default() {
         return;
     }
 
+    // An external object has no file to read, and a path with an unset variable is not the real one.
     let own = stack.secrets.iter().chain(&stack.configs).filter(|it| !is_true(&it.external));
     for file in own.filter_map(|it| it.file.as_ref()).filter(|it| !it.place.is_unset()) {
         let path = Path::new(&file.value);
         let is_elsewhere = || match disk.size(path) {
+            // The settings can declare that an empty file is only filled in for the deploy.
             Ok(size) => size == 0 && elsewhere.given.iter().any(|it| path.starts_with(it)),
             Err(error) => elsewhere.explains(&error, path, disk),
         };

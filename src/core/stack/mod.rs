@@ -201,12 +201,14 @@ impl Stack {
         self.files.iter().filter(shares_text)
     }
 
-    /// Removes the problems that an unknown value may resolve.
+    /// Removes the problems that may go away once the deploy supplies the values that only it knows, such as an invalid
+    /// port in `ports: ["${PORT}:80"]`.
     pub(crate) fn without_given(&self, mut problems: Vec<Problem>) -> Vec<Problem> {
         if self.unknown_value_spans.is_empty() {
             return problems;
         }
 
+        // A problem that no value resolves must not be blamed on the variable, or it would be removed below.
         for problem in &mut problems {
             if self.is_unknown(problem.span) && self.holds_for_any_value(problem) {
                 problem.lacks_variable = false;
@@ -214,8 +216,11 @@ impl Stack {
         }
 
         problems.retain(|problem| match &problem.fact {
+            // An object whose name has an unknown part may well exist.
             StackProblemDetails::ExternalMissing { name, .. } if name.contains("${") => false,
+            // Docker ignores the address in `127.0.0.1:${PORT}:80`, whatever the port is.
             StackProblemDetails::PortAddressIgnored { .. } => true,
+            // The problem is about a key that a script rewrites before the deploy.
             _ if self.unknown_values.keys.contains(&problem.span) => false,
             _ => !problem.lacks_variable || !self.is_unknown(problem.span),
         });

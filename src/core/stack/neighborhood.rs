@@ -69,8 +69,11 @@ pub struct StackDirectory {
 }
 
 impl StackDirectory {
-    /// `relate` takes two indexes into `stacks`, and says how the first stack sees the second. Stacks that are
-    /// left out by the deploy commands are found last.
+    /// Creates the directory in which the stacks of a run look each other up.
+    ///
+    /// `standings` has an entry for each of the `stacks`, which says whether the commands that deploy most stacks leave
+    /// it out. Lookups return such stacks last. `relate` takes two indexes into `stacks`, and returns the relation of
+    /// the first to the second, or `None` if they don't share a swarm.
     pub fn new(
         stacks: Vec<Arc<NeighborStack>>,
         standings: Vec<DeployStanding>,
@@ -98,11 +101,14 @@ impl StackDirectory {
         index.downcast_ref::<Index<K>>()?.get(key).cloned()
     }
 
+    /// Builds the map from each key of the type `K`, such as a port or a secret's name, to its owners. An owner is the
+    /// index of a stack with that of its service, or with `None` if the stack itself has the key.
     fn index<K: NeighborKey>(&self) -> Index<K> {
         let mut index = Index::default();
         let mut add = |keys: Vec<K>, owner| {
             for key in keys {
                 let owners: &mut Vec<_> = Arc::make_mut(index.entry(key).or_default());
+                // An owner can have the same key twice, but is listed once.
                 if owners.last() != Some(&owner) {
                     owners.push(owner);
                 }
@@ -110,6 +116,7 @@ impl StackDirectory {
         };
 
         let mut stacks: Vec<_> = self.stacks.iter().enumerate().collect();
+        // Lookups return the owners in this order, so the stacks that the usual deploy commands leave out come last.
         stacks.sort_by_key(|(at, _)| self.standings[*at].is_left_out);
         for (at, stack) in stacks {
             add(K::of_stack(stack), (at, None));

@@ -155,7 +155,8 @@ pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
 fn of_service(service: &Named<Service>, stack: &Stack, stack_name: &str) -> NeighborService {
     let names = names(service, stack).into_iter().map(|(network, name)| (network, name.to_owned()));
 
-    // Another stack can join a network under its prefixed name.
+    // `names` covers external and explicitly named networks. But another stack can also join any other network under
+    // its prefixed name, such as `shop_backend`.
     let is_prefixed = |network: &&Named<Network>| {
         network.external.is_none()
             && text(network.value.name.as_ref()).is_empty()
@@ -165,6 +166,8 @@ fn of_service(service: &Named<Service>, stack: &Stack, stack_name: &str) -> Neig
     let prefixed =
         prefixed.map(|network| (network.real_name(stack_name), service.name.value.clone()));
 
+    // Other stacks know neither this stack's variables nor its volumes. So mark the ports and labels whose variables
+    // are certain as written out, and give the volumes their names in the swarm.
     let mut copy = settled(service, stack);
     name_volumes(&mut copy.value, stack, stack_name);
     NeighborService { service: copy, names: names.chain(prefixed).collect() }
@@ -224,6 +227,7 @@ pub fn names<'a>(service: &'a Named<Service>, stack: &Stack) -> Vec<(String, &'a
 
         let own = text(network.value.name.as_ref());
         let name = match own {
+            // An empty name stands for one that depends on an unset variable, as in `name: ${NETWORK}`.
             _ if network.value.name.as_ref().is_some_and(|it| it.place.is_unset()) => "",
             "" if is_true(&network.external) => network.name.value.as_str(),
             "" => continue,
@@ -232,6 +236,7 @@ pub fn names<'a>(service: &'a Named<Service>, stack: &Stack) -> Vec<(String, &'a
 
         let attached = service.networks.iter().filter(|it| it.name.value == key);
         let aliases = attached.flat_map(|it| &it.value).flat_map(|it| &it.aliases);
+        // An alias with an unset variable is not the real name.
         let aliases = aliases.filter(|it| !it.place.is_unset()).map(|it| it.value.as_str());
         let all = std::iter::once(service.name.value.as_str()).chain(aliases);
         found.extend(all.map(|it| (name.to_owned(), it)));

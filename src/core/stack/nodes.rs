@@ -99,11 +99,13 @@ impl SwarmNodes {
         }
     }
 
-    /// Whether more than one node can run a service. An unknown constraint may allow only one.
+    /// Whether more than one node meets the placement constraints of a service.
     pub fn has_several_nodes_for(&self, service: &Named<Service>) -> HoldsOnNodes {
         if service.constraints().is_empty() {
             return self.are_several();
         }
+        // With an unknown value, `node.hostname == ${NODE}` may allow only one node. A constraint that excludes nodes
+        // or selects a platform is not assumed to do that.
         let may_pin = |it: &str| !it.contains("!=") && !it.contains("platform");
         if service.constraints().iter().any(|it| FieldValue::of(it).is_unknown() && may_pin(it)) {
             return HoldsOnNodes::No;
@@ -117,7 +119,7 @@ impl SwarmNodes {
                     HoldsOnNodes::No
                 }
             }
-            Self::Assumed(signs) => assumed_let_move(*signs, service),
+            Self::Assumed(signs) => has_several_assumed_nodes(*signs, service),
         }
     }
 
@@ -146,8 +148,11 @@ impl SwarmNodes {
     }
 }
 
-/// Whether more than one of the assumed nodes can run a service, or could with one more worker.
-fn assumed_let_move(signs: NodeSigns, service: &Service) -> HoldsOnNodes {
+/// Whether more than one node can run a service, if there is no inventory and the nodes are guessed from `signs` in the
+/// repository.
+///
+/// `WithMoreNodes` means that it would take one more worker. Its text says what the swarm was assumed to have.
+fn has_several_assumed_nodes(signs: NodeSigns, service: &Service) -> HoldsOnNodes {
     let mut nodes = assumed(signs, service);
     if nodes.eligible(service).len() > 1 {
         return HoldsOnNodes::Yes;
@@ -157,6 +162,7 @@ fn assumed_let_move(signs: NodeSigns, service: &Service) -> HoldsOnNodes {
     if nodes.eligible(service).len() <= 1 {
         HoldsOnNodes::No
     } else if !signs.is_complete {
+        // For a file that the user names, the lack of a sign is no evidence against that further worker.
         HoldsOnNodes::Yes
     } else if signs.has_second_node {
         HoldsOnNodes::WithMoreNodes("one worker")

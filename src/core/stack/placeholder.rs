@@ -101,14 +101,20 @@ impl Placeholders {
         widened + rest
     }
 
+    /// Whether some values of the unknown `${NAME}` parts make two texts equal, as for `web:${TAG}` and `web:1.4`.
+    /// Unlike [`Self::may_equal`], it takes the hashes of a snapshot for plain text.
     fn may_equal_as_written(&self, one: &str, other: &str) -> bool {
         let (one_rest, other_rest) = self.without_common_ends(one, other);
+        // These are the known pieces between the unknown parts. A text without unknown parts is a single piece.
         let a = self.pieces(one_rest);
         let b = self.pieces(other_rest);
         match (a.as_slice(), b.as_slice()) {
+            // A name has the same value in both texts, so `v${TAG}` is never `v${TAG}-slim`.
             _ if self.names_in(one).eq(self.names_in(other)) => one == other,
+            // `site_${new TAG}` stands for a value that is known to differ from `site_${TAG}`.
             _ if self.renewed(one) == other || self.renewed(other) == one => false,
             (pattern, [text]) | ([text], pattern) => matches(pattern, text),
+            // Both have unknown parts, which can supply anything in the middle. Only the two ends have to agree.
             ([a_start, .., a_end], [b_start, .., b_end]) => {
                 (a_start.starts_with(b_start) || b_start.starts_with(a_start))
                     && (a_end.ends_with(b_end) || b_end.ends_with(a_end))

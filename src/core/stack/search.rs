@@ -33,8 +33,11 @@ impl Search {
         found.map_or(at.span, |it| at.span.part(it.start, it.end))
     }
 
-    /// Returns the range of `part` in `written`, by finding the same occurrence of the same
-    /// substring. After one failure, always returns `None`.
+    /// Finds the byte range `part` of a decoded YAML `value` in its source text `written`, where escapes can have
+    /// shifted it. If the part is the second `$TAG` in the value, this returns the second `$TAG` in the source.
+    ///
+    /// Parts must be requested in order, because each search continues where the last one ended. Once a part is not
+    /// found, the search gives up on the later ones too.
     pub(super) fn next(
         &mut self,
         value: &str,

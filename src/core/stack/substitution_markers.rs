@@ -93,7 +93,8 @@ pub fn parse_for_deploy(source: SourceId, text: &str, environment: &Environment)
     parse_with(source, text, marks, repeated_keys)
 }
 
-/// Like [`parse`], with a choice of what happens to repeated keys.
+/// Parses a stack file that can have `marks`: texts that a script or a template engine replaces before the deploy, such
+/// as `__TAG__` or `{{ node }}`. `repeated_keys` says what happens to a key that occurs twice.
 pub(super) fn parse_with(
     source: SourceId,
     text: &str,
@@ -102,12 +103,15 @@ pub(super) fn parse_with(
 ) -> Document {
     let mut document = parse_masked(source, text, marks, repeated_keys);
     if marks.iter().any(|it| is_statement(it)) {
-        // Two conditions that exclude each other can set the same key.
+        // With a Jinja statement between them, two equal keys may be in the branches of an `{% if %}`, of which Docker
+        // gets only one.
         document.duplicates.retain(|it| {
             text.get(it.first.end()..it.again.start()).is_none_or(|between| !between.contains("{%"))
         });
     }
 
+    // A service, network or other object with a mark in its key needs a readable name for reports: `web-{{ node }}`
+    // becomes `web-NODE`. The keys under an `x-` extension are not objects.
     if !marks.is_empty()
         && let Value::Map(sections) = &mut document.root.value
     {

@@ -48,13 +48,19 @@ impl WrittenFile<'_> {
         }
     }
 
+    /// Whether to keep the `problem` that a list item repeats the one at `first`. The two may only look equal because
+    /// of their variables, as `${HTTP}:80` and `${ALT}:80` do with stand-ins for unknown values.
+    ///
+    /// If they are written differently and have an unset variable, the problem is marked as caused by that.
     fn confirms_duplicate(&self, first: Span, problem: &mut Problem) -> bool {
         let again = problem.span;
-        // Two conditions that exclude each other can add the same item.
+        // With a Jinja statement between them, the items may be in the branches of an `{% if %}`, of which Docker gets
+        // only one.
         let mut between = self.marks_from(first.end()).take_while(|it| it.end <= again.start());
         if between.any(|it| self.text[it.clone()].starts_with("{%")) {
             return false;
         }
+        // Items that are written alike, apart from quotes and spaces, are equal whatever their variables are.
         if self.essence(first).eq(self.essence(again)) {
             return true;
         }
@@ -62,6 +68,7 @@ impl WrittenFile<'_> {
         let is_in_items = |span: Span| first.contains(span) || again.contains(span);
         let mut unset = self.stack.variables.iter().filter(|it| !it.is_set && !it.has_default);
         problem.lacks_variable |= unset.any(|it| is_in_items(it.place.span));
+        // A value that only the deploy knows may make them differ.
         !self.stack.unknown_value_spans.iter().copied().any(is_in_items)
     }
 
@@ -71,16 +78,20 @@ impl WrittenFile<'_> {
         written.chars().filter(|it| !it.is_whitespace() && !"\"'{},".contains(*it))
     }
 
-    /// Whether the deploy inserts text between a key that ends at `offset` and the next entry.
+    /// Whether a template supplies the value of a key that looks empty, as with `environment:` above a line
+    /// `{% include "env.yml" %}`. The key ends at `offset`. A *mark* is such a piece of template.
     fn is_filled_after(&self, mut offset: usize) -> bool {
         while let Some(mark) = self.marks_from(offset).next() {
             let gap = self.text.get(offset..mark.start).unwrap_or_default();
             let mut lines = gap.trim_start_matches(':').lines().map(str::trim);
             let rest_of_line = self.text[mark.end..].lines().next().unwrap_or_default();
             let is_in_next_key = rest_of_line.contains(':');
+            // The mark belongs to a later entry if anything but blank lines and comments precedes it, or if it is a
+            // part of a key, as in `{{ name }}:`.
             if !lines.all(|it| it.is_empty() || it.starts_with('#')) || is_in_next_key {
                 return false;
             }
+            // A mark such as `{% endif %}` prints nothing, so the search goes on after it.
             if may_print(&self.text[mark.clone()]) {
                 return true;
             }

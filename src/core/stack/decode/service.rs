@@ -83,6 +83,9 @@ impl StackDecoder<'_> {
         service
     }
 
+    /// Decodes `build`, which is a mapping or just the context, as in `build: ./web`.
+    ///
+    /// Where a call has two names, the first is the key in the file, and the second is the field in Docker's errors.
     fn build(&mut self, node: &Node) -> Option<Build> {
         if let Value::Text(text) = &node.value {
             let context = Some(Spanned::new(text.clone(), node.place));
@@ -102,9 +105,12 @@ impl StackDecoder<'_> {
         })
     }
 
+    /// Decodes a `command` or `entrypoint` into its words. A string is split as Docker does, and reported if that
+    /// fails, as with an unclosed quote. `field` is the name of the `key` in Docker's errors.
     fn command(&mut self, of: &FieldsToDecode, key: &str, field: &str) -> Option<Texts> {
         let node = of.get(key)?;
         let Value::Text(text) = &node.value else {
+            // An empty list is a value, whereas null leaves the key unset.
             return node.as_list().map(|_| self.texts(of, key, field));
         };
 
@@ -130,8 +136,11 @@ impl StackDecoder<'_> {
         })
     }
 
+    /// Decodes `healthcheck`. Where a call has two names, the first is the key in the file, and the second is the field
+    /// in Docker's errors.
     fn healthcheck(&mut self, node: &Node) -> Option<Healthcheck> {
         let of = &FieldsToDecode::of(node, "HealthCheck")?;
+        // A string, as in `test: curl localhost`, is short for `[CMD-SHELL, curl localhost]`.
         let shell = of.get("test").filter(|it| it.as_text().is_some());
         let test = match shell {
             Some(test) => {

@@ -147,29 +147,36 @@ fn is_instruction(value: &str) -> bool {
         && (names_place || words.into_iter().any(is_verb))
 }
 
-/// Whether a value is a run of one letter, after at most the prefix of a provider, as in `sk-XXXXXXXX` or `AKIAXXXXXXXX`.
+/// Whether a value is a placeholder that repeats one letter in the place of a key, as `sk-XXXXXXXX` and `AKIAXXXXXXXX`
+/// do. Only a provider's short prefix may precede the letters.
 fn is_crossed_out(value: &str) -> bool {
     const SEPARATORS: [char; 3] = ['-', '_', '.'];
     const FEWEST_CROSSES: usize = 4;
     const SHORTEST_RUN: usize = 8;
     /// The length of the longest word in a prefix, such as `github` in `github_pat_`.
     const LONGEST_WORD: usize = 6;
+    /// The most words in a prefix, as in `sk-ant-api03-`.
+    const MOST_WORDS: usize = 3;
 
     let Some(letter) = value.trim_end_matches(SEPARATORS).chars().next_back() else { return false };
     let prefix = value.trim_end_matches(|it| it == letter || SEPARATORS.contains(&it));
-    // Mixed case shows a generated part.
+
+    // A long word, or one that mixes both cases with digits, is a generated part of a real key.
     let is_word = |word: &str| {
         let has_both_cases = word.contains(char::is_uppercase) && word.contains(char::is_lowercase);
         word.len() <= LONGEST_WORD && (!has_both_cases || word.chars().all(char::is_alphabetic))
     };
+    let is_provider_prefix =
+        prefix.split(SEPARATORS).count() <= MOST_WORDS && prefix.split(SEPARATORS).all(is_word);
+
     // A real key can end in a few equal letters, as `K7Q2M9-ZP4RT8-AAAA` does.
     let run = value[prefix.len()..].matches(letter).count();
+    let is_long_run = run >= SHORTEST_RUN.max(prefix.len());
+    // A few `X`s are enough in `sk-proj-XXXX`, but not after what looks like a key, as in `K7Q2M9-ZP4RT8-XXXX`.
     let may_be_key = prefix.contains(char::is_uppercase) && prefix.contains(char::is_numeric);
     let has_crosses = matches!(letter, 'x' | 'X') && run >= FEWEST_CROSSES && !may_be_key;
-    letter.is_ascii_alphabetic()
-        && (has_crosses || run >= SHORTEST_RUN.max(prefix.len()))
-        && prefix.split(SEPARATORS).count() <= 3
-        && prefix.split(SEPARATORS).all(is_word)
+
+    letter.is_ascii_alphabetic() && (has_crosses || is_long_run) && is_provider_prefix
 }
 
 /// Whether a stack uses a `variable` only for the names of secrets and configs, as in `name: ${DB_SECRET}`.

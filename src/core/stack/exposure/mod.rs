@@ -104,7 +104,8 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
     let mut found = Vec::new();
     for file in &stack.files {
         let mut of_file = in_stack_file(file, sources, stack);
-        // An alias can lead to a secret that was found in an earlier file.
+        // If the deploy joins the files, an alias can lead to a secret that was found in an earlier file. Two matches
+        // are the same secret if they end at the same place.
         of_file.retain(|new| {
             let is_same = |it: &Exposure| end_of(it) == end_of(new);
             new.span.source == file.source || !found.iter().any(is_same)
@@ -116,8 +117,11 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
     }
     let scripts = search_configs(stack, sources, disk, &mut found);
 
+    // Drop the false alarms: values that the deploy or a start script replaces, and values that only refer to
+    // something, such as the name of a Docker secret.
     replaced::remove(&mut found, stack, sources, &scripts);
     references::remove(&mut found, stack, sources, disk);
+    // A default password that only repeats a user's name is less severe.
     samples::lower(&mut found, stack, sources);
     found.extend(deploy_env_files::in_dotenv_files(stack, sources, disk));
     found
@@ -296,7 +300,8 @@ impl<'a> Walk<'a> {
         self.entrypoint = None;
     }
 
-    /// Searches the value of `entry`. `parent` is the key of the enclosing mapping.
+    /// Searches the value of `entry` for secrets, in the way that its key calls for. `parent` is the key of the
+    /// enclosing mapping, and `section` applies unless the key starts a section of its own.
     fn node(&mut self, entry: &Entry, section: Section, parent: &str, depth: usize) {
         let key = entry.key.text.as_str();
         let node = &entry.node;
@@ -307,6 +312,7 @@ impl<'a> Walk<'a> {
             (_, "driver_opts") | ("logging", "options") => self.pairs(node, Section::DriverOption),
             (_, "command" | "entrypoint") => self.search_command(node, Section::Command),
             ("healthcheck", "test") => self.search_command(node, Section::Healthcheck),
+            // `content` is the inline text of a config, except under an `x-` key, where it is an ordinary setting.
             (_, "content") if section == Section::Other => {
                 self.scalar(None, node, Section::Config);
             }
@@ -400,16 +406,19 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Searches a `command` or `entrypoint` that is one string.
+    /// Searches a `command` or `entrypoint` that is one string for secrets, and records them.
     fn command_line(&mut self, command: &str, origin: Origin) {
+        // A `command` can omit the program that its image starts, which shows what the options mean: for `nats`,
+        // `--auth` takes a token. Search with that program in front, and with the lines joined as Docker reads them.
         let program = self.entrypoint.map_or_default(|it| format!("{it} "));
         let line = program.clone() + &secret::with_joined_lines(command);
         let mut leaks = secret::find(&Text { name: None, value: &line, context: Context::Command });
+        // Make the offsets relative to `command` again.
         for Leak { range, .. } in &mut leaks {
             *range = range.start.saturating_sub(program.len())..range.end - program.len();
         }
 
-        // The file also exposes what only its own lines show, such as a token in a comment.
+        // Some secrets only show while the line breaks are there, such as a token in a comment.
         if command.contains('\n') {
             let mut by_line =
                 secret::find(&Text { name: None, value: command, context: Context::Command });
@@ -447,6 +456,8 @@ impl<'a> Walk<'a> {
         }
     }
 
+    /// Records a `leak` that was found in `text`, with its span in the stack file. `origin` says which YAML value has
+    /// the text, and `search` is shared by the leaks of that text.
     fn add(
         &mut self,
         text: &str,
@@ -455,6 +466,7 @@ impl<'a> Walk<'a> {
         leak: Leak,
         search: &mut Search,
     ) {
+        // In a comment, only what has the format of a token, hash or private key counts. `# DB_PASSWORD=abc` doesn't.
         if section == Section::Comment && !has_shape(&leak) {
             return;
         }
@@ -463,12 +475,15 @@ impl<'a> Walk<'a> {
         let span = if let SourceMapping::Verbatim(_) = place.written {
             place.part(offset + leak.range.start, offset + leak.range.end)
         } else {
+            // Escapes or folded lines have shifted the offsets, so look for the secret in the source text. If it is not
+            // found, point at the whole value.
             let found = search.next(text, &leak.range, self.written(place.span));
             found.map_or(place.span, |it| place.span.part(it.start, it.end))
         };
 
         let service = self.service.clone();
-        self.found.push((Exposure { section, service, span, leak }, place.via.is_some()));
+        let is_through_alias = place.via.is_some();
+        self.found.push((Exposure { section, service, span, leak }, is_through_alias));
     }
 
     fn written(&self, span: Span) -> &'a str {

@@ -16,8 +16,10 @@ use crate::stack::neighborhood::NeighborKey;
 use crate::stack::neighbors::{NeighborService, NeighborStack};
 use crate::yaml::Document;
 
-/// Returns the names that Docker looks up because a secret in a stack file contains `$`. They are parts
-/// of the secret, unless the deploy has such a variable. The values of the `document` are written in `files`.
+/// Returns the names that Docker takes for variables, although they are parts of passwords: `Tq27` for
+/// `DB_PASSWORD: Kx9$Tq27`. A name that the deploy sets is a real variable, and is left out.
+///
+/// `files` are the sources in which the values of the `document` are written.
 pub(in crate::stack) fn stray_names(
     document: &Document,
     files: &[SourceId],
@@ -25,6 +27,7 @@ pub(in crate::stack) fn stray_names(
     environment: &Environment,
 ) -> BTreeSet<String> {
     let text_of = |file: SourceId| sources.get(file).text.as_str();
+    // Skip the search for secrets if no file has such a `$name` at all.
     let has_candidate = |text: &str| secret::stray_variables(text, 0..text.len()).next().is_some();
     if !files.iter().any(|it| has_candidate(text_of(*it))) {
         return BTreeSet::new();
@@ -32,7 +35,7 @@ pub(in crate::stack) fn stray_names(
 
     let exposures = in_document_among(document, &text_of);
     let spans = exposures.iter().flat_map(|it| it.stray_variables(text_of(it.span.source)));
-    let names = spans.map(|it| &text_of(it.source)[it.start() + 1..it.end()]);
+    let names = spans.map(|it| &text_of(it.source)[it.start() + "$".len()..it.end()]);
     let is_set =
         |it: &&str| environment.contains_key(*it) || environment.given().names.contains(*it);
     names.filter(|it| !is_set(it)).map(str::to_owned).collect()

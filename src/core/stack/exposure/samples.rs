@@ -24,12 +24,14 @@ pub(super) fn lower(found: &mut [Exposure], stack: &Stack, sources: &Sources) {
     }
 }
 
-/// Returns the values and the defaults of the variables that name a user.
+/// Returns the user names in a stack: the values and defaults of variables that end in `USER` or `USERNAME`. For
+/// example, `DB_USER: shop` and `${DB_USER:-shop}` both give `shop`.
 fn user_names<'a>(stack: &'a Stack, sources: &'a Sources) -> FxHashSet<&'a str> {
     let names_user = |name: &str| {
         let name = name.to_ascii_lowercase();
         name.ends_with("user") || name.ends_with("username")
     };
+    // Finds the `shop` in `${NAME:-shop}` or `${NAME-shop}`.
     let default_in = |span: Span| {
         let written = sources.get(span.source).text.get(span.range())?;
         Some(written.split_once("${")?.1.split_once('-')?.1.split_once('}')?.0)

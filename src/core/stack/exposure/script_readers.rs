@@ -88,6 +88,7 @@ pub(super) fn first_read(script: &str, name: &str) -> Option<usize> {
             let is_expanded = ["$", "${", "${#", "$(", "$env:", "printenv "]
                 .iter()
                 .any(|it| before.ends_with(it));
+            // A bare name must be a word of its own. In `NAME=…` and `NAME: …`, it is set instead of read.
             let is_argument =
                 || before.ends_with([' ', '\t', '(', '"', '\'']) && !after.starts_with(['=', ':']);
             !after.starts_with(is_in_name) && (is_expanded || (is_indirect && is_argument()))

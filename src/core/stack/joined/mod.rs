@@ -53,6 +53,9 @@ pub struct JoinedText {
 }
 
 /// Parses the `files` of a stack as its deploy passes them to Docker, and returns a document for each.
+///
+/// The files of `cat common.yml stack.yml | docker stack deploy -c - shop` are parsed as one text, so that they share
+/// their anchors. Any other file is parsed alone.
 pub fn parse_files(
     sources: &Sources,
     files: &[SourceId],
@@ -61,6 +64,7 @@ pub fn parse_files(
     let mut joined = BTreeMap::new();
     for text in environment.joined_texts() {
         let parts = sources_at(&text.files, files);
+        // A deploy that also edits the text, as with `sed`, may repair the mistakes of joining.
         let documents = if text.is_edited {
             parse_edited(sources, &parts, environment)
         } else {
@@ -72,7 +76,7 @@ pub fn parse_files(
         for (file, document) in documents {
             match joined.entry(file) {
                 Entry::Vacant(entry) => _ = entry.insert(document),
-                // A file with anchors can be a part of several texts.
+                // A file with anchors can be a part of several texts. Keep one document, with all their aliases.
                 Entry::Occupied(entry) => {
                     for (known, again) in entry.into_mut().anchors.iter_mut().zip(document.anchors)
                     {
@@ -95,7 +99,10 @@ pub(super) fn sources_at(indexes: &[usize], files: &[SourceId]) -> Vec<SourceId>
     indexes.iter().filter_map(|it| files.get(*it).copied()).collect()
 }
 
-/// Like [`parse_joined`], but assumes that the deploy removes whatever keeps the `files` from being one document.
+/// Parses `files` that the deploy joins into one text and then edits, as with `sed`. Returns a document for each.
+///
+/// The edit is assumed to repair the mistakes of joining: a missing final line break, a `---` between two files, and a
+/// key that two files have.
 fn parse_edited(
     sources: &Sources,
     files: &[SourceId],
@@ -107,7 +114,9 @@ fn parse_edited(
 
     let mut documents = joined.divide(whole);
     for (file, document) in &mut documents {
+        // Only a key that is repeated within one file is still an error.
         document.duplicates.retain(|it| it.first.source == *file);
+        // Without a repeated key, Docker's error message about them doesn't apply either.
         if document.duplicates.is_empty() {
             document.duplicates_answer = None;
         }
@@ -136,8 +145,11 @@ fn report_byte_order_marks(
     }
 }
 
-/// Returns the error for a `file` whose byte order mark follows the text `before`.
+/// Returns the error for a `file` that starts with a byte order mark, and that the deploy appends to the text `before`.
+/// `text` is its content without that mark.
 fn inner_byte_order_mark(file: SourceId, text: &str, before: &str) -> yaml::Error {
+    // Parse the text as Docker gets it, to predict Docker's message. If it is valid YAML, the mark has become a part of
+    // the file's first key, which the schema then refuses.
     let as_read = yaml::parse(SourceId::default(), &format!("{before}\u{feff}{text}"));
     let key = text.split(':').next().unwrap_or_default();
     let docker = match as_read.errors.first() {
@@ -157,7 +169,8 @@ fn inner_byte_order_mark(file: SourceId, text: &str, before: &str) -> yaml::Erro
     }
 }
 
-/// Parses `files` as one text, and returns the share of each.
+/// Parses `files` as the one text that `cat` makes of them, and divides the result into a document for each.
+/// `adds_line_breaks` says whether the deploy puts a line break between them.
 fn parse_joined(
     sources: &Sources,
     files: &[SourceId],
@@ -171,6 +184,7 @@ fn parse_joined(
     };
 
     let (joined, document) = parse(&|_| adds_line_breaks);
+    // A file without a final line break runs into the next one. That only matters if the text has an error.
     let unterminated = joined.unterminated_files();
     let Some(first_error) = document.errors.first().filter(|_| !unterminated.is_empty()) else {
         return joined.divide(document);
@@ -180,12 +194,14 @@ fn parse_joined(
     // instead, and go on with the text as it was meant.
     let (separated, as_meant) = parse(&|_| true);
     let error_count = as_meant.errors.len();
+    // If line breaks remove no error, the errors have another cause.
     if error_count >= document.errors.len() {
         return joined.divide(document);
     }
 
     let mut documents = separated.divide(as_meant);
     for (file, share) in documents.iter_mut().filter(|(file, _)| unterminated.contains(file)) {
+        // Blame a file only if leaving out just its line break adds an error.
         let (_, without_break) = parse(&|other| other != *file);
         if without_break.errors.len() > error_count {
             let text = &sources.get(*file).text;
@@ -216,8 +232,10 @@ fn missing_line_break(file: SourceId, text: &str, docker: &str) -> yaml::Error {
     }
 }
 
-/// Calls `load` with what Docker reads: one file for each of the `texts`, and the other `files` as they are. Each of the
-/// `files` then gets its share of the tree that `load` has interpolated.
+/// Calls `load` with the files as Docker reads them, and returns its result.
+///
+/// Each of the `texts` lists files that the deploy joins, as with `cat common.yml stack.yml`, so `load` gets those as
+/// one file. Afterwards, the tree that `load` has interpolated is divided among the original `files` again.
 pub(super) fn as_read_by_docker<T>(
     files: &mut [File],
     texts: &[JoinedText],
@@ -227,13 +245,16 @@ pub(super) fn as_read_by_docker<T>(
         return load(files);
     }
 
+    // Each group has the indexes of the files that Docker reads as one. A file that is not joined is its own group.
     let mut groups: Vec<Vec<usize>> = texts.iter().map(|it| it.files.clone()).collect();
     let is_alone = |index: &usize| texts.iter().all(|it| !it.files.contains(index));
     groups.extend((0..files.len()).filter(is_alone).map(|index| vec![index]));
+    // The `texts` describe the deploy, and can name more files than the caller has passed.
     for group in &mut groups {
         group.retain(|index| *index < files.len());
     }
-    // The first file of a text can also start an earlier one, so the last gives the order.
+    // Restore the order in which the files are merged. Several texts can start with the same `common.yml`, so the last
+    // file decides.
     groups.sort_by_key(|group| group.last().copied());
 
     let united = |group: &Vec<usize>| {

@@ -93,7 +93,10 @@ impl Concatenation {
         documents
     }
 
-    /// Moves all locations into the files, except for the `guessed` lines, which can cover several of them.
+    /// Converts the spans in a `document` from offsets in the joined text to offsets in the individual files.
+    ///
+    /// `Document::guessed`, the lines that could not be parsed as written, is left to the caller, because one such span
+    /// can cover several files.
     fn relocate_document(&self, document: &mut Document) {
         self.relocate_node(&mut document.root);
         for error in &mut document.errors {

@@ -18,14 +18,16 @@ pub(super) fn share_of_file(root: &Node, file: SourceId) -> Node {
     }
 }
 
-/// Returns a mapping or a list with only the entries of one file. `empty` is the span in that file for a result
-/// without any.
+/// Returns the part of a mapping or a list that is written in one file, if the deploy has joined several files into one
+/// text. `empty` is an empty span in that file, which locates a result without entries.
 fn share(collection: &Node, empty: Span) -> Node {
     let file = empty.source;
     let starts_here = collection.span().source == file;
     let (value, spans): (_, Vec<Span>) = match &collection.value {
         Value::Map(map) => {
             let own = |entry: &Entry| match entry.key.via {
+                // An entry from a merge key, as in `<<: *defaults`, has the spans of its anchor. It belongs to the file
+                // in which this mapping starts.
                 Some(_) => starts_here.then(|| entry.clone()),
                 None => share_of_entry(entry, file),
             };
@@ -43,6 +45,7 @@ fn share(collection: &Node, empty: Span) -> Node {
         _ => return collection.clone(),
     };
 
+    // A collection that is complete in this file keeps its location. A part gets the span that covers its entries.
     if starts_here && length(&value) == length(&collection.value) {
         return Node::new(value, collection.place);
     }
@@ -75,9 +78,11 @@ pub(super) fn unite<'a>(shares: impl Iterator<Item = &'a Node>) -> Node {
     united.unwrap_or_default()
 }
 
-/// Adds the `share` of the next file to a mapping or a list.
+/// Adds the next file's part of a mapping or a list to what the earlier files of a joined text have. A file can
+/// continue a key of an earlier one, as indented services do after a file that ends with `services:`.
 fn append(whole: &mut Node, share: Node) {
     let is_empty_mapping = |node: &Node| node.as_map().is_some_and(Map::is_empty);
+    // If the earlier files have contributed nothing, take this part with its type and location.
     if is_empty_mapping(whole) && !is_empty_mapping(&share) {
         *whole = share;
         return;
@@ -87,6 +92,7 @@ fn append(whole: &mut Node, share: Node) {
         (Value::List(items), Value::List(more)) => items.extend(more),
         (Value::Map(map), Value::Map(more)) => {
             for entry in more.entries {
+                // A key has an empty span if it is written in an earlier file, and this one only continues it.
                 let is_continued = entry.key.span.range().is_empty();
                 let mut earlier = map.entries.iter_mut().filter(|_| is_continued);
                 match earlier.find(|it| it.key.text == entry.key.text) {

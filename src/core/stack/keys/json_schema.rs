@@ -74,11 +74,14 @@ fn port(types: &[Type]) -> Value {
     found
 }
 
+/// Returns the JSON Schema of a value that has one of these `types`. `cast` says that Docker converts strings at this
+/// key, so that a string with a variable is valid too, as in `replicas: ${COUNT}`.
 fn plain(types: &[Type], cast: bool) -> Value {
     let mut names: Vec<_> = types.iter().map(|it| name(*it)).collect();
     let castable = |it| matches!(it, &Type::Number | &Type::Integer | &Type::Bool);
-    let cast = cast && types.iter().any(castable) && !types.contains(&Type::Text);
-    if cast {
+    // If the key accepts any string already, the pattern would wrongly restrict it.
+    let adds_variables = cast && types.iter().any(castable) && !types.contains(&Type::Text);
+    if adds_variables {
         names.push("string");
     }
 
@@ -86,7 +89,7 @@ fn plain(types: &[Type], cast: bool) -> Value {
         [one] => json!({ "type": one }),
         several => json!({ "type": several }),
     };
-    if cast {
+    if adds_variables {
         found["pattern"] = json!(VARIABLE);
     }
     found
@@ -112,6 +115,8 @@ fn map(source: &'static MapShape, minor: u8, cast: bool) -> Value {
     found
 }
 
+/// Returns the JSON Schema of a mapping with fixed keys, such as `deploy`, for stack files of version `3.minor`. `cast`
+/// says that Docker converts a string with a variable at this key.
 fn record(source: &'static Record, minor: u8, cast: bool) -> Value {
     let mut found = plain(source.types, cast);
     let keys = source.known(minor).map(|it| (it.name.to_owned(), key(it, minor)));
@@ -120,6 +125,7 @@ fn record(source: &'static Record, minor: u8, cast: bool) -> Value {
     if !source.required.is_empty() {
         found["required"] = json!(source.required);
     }
+    // From some version on, a mapping can allow `x-` extensions, or any unknown key at all.
     if matches!(source.unknown, ExtraKeys::Extensions(since) if minor >= since) {
         found["patternProperties"] = json!({ "^x-": {} });
     }

@@ -23,6 +23,8 @@ pub(super) fn merge(files: Vec<FileSections>) -> FileSections {
     base
 }
 
+/// Merges the services of an overriding file into `base`, field by field if both have the same name. Sorts the result
+/// by name, as Docker does.
 fn services(
     base: &mut Vec<Named<crate::stack::model::Service>>,
     over: Vec<Named<crate::stack::model::Service>>,

@@ -113,27 +113,37 @@ impl RunningTexts {
         self.objects.iter().flat_map(|it| &it.running)
     }
 
-    /// Takes the texts of `today`'s files, and the names of the variables that are `emptied` in the shell.
+    /// Matches the running texts with `today`'s stack files, and decides for which entries of `environment` the Git
+    /// history has to be searched.
+    ///
+    /// `emptied` are the variables that the shell sets to an empty string. With `TOKEN=`, a deploy can wipe out the
+    /// token that a service runs with.
     pub fn set_files(&mut self, today: WrittenTexts, emptied: BTreeSet<String>) {
         for object in &mut self.objects {
+            // A value can only be lost if an emptied variable is in a field that the deploy changes.
             let written = today.objects.get(&object.name).into_iter().flatten();
             let mut changed = written.filter(|it| !object.unchanged.contains(&it.place));
             let may_lose_value = changed
                 .any(|field| today.unknown.names_in(&field.text).any(|it| emptied.contains(it)));
 
             for running in &mut object.running {
+                // A secret can also be in a key, as in the label `hook.${TOKEN}.path`.
                 running.secrets.add_key(&today, &object.name, &running.field);
+                // Record the values that the emptied variables have in the current spec, which the deploy replaces.
                 if may_lose_value && !running.is_previous {
                     for pattern in today.patterns(&object.name, &running.field) {
                         values::record(&mut running.values, pattern, &running.field, &emptied);
                     }
                 }
 
-                // The search for a lost value needs the commit of an entry of `environment` even if its text is public.
+                // Reports don't list the running values of `environment`, so only some entries need their commit.
                 if running.is_variable() {
                     running.difference = match running.difference {
+                        // The commit shows which part of the text came from the emptied variable.
                         Difference::Certain if may_lose_value => Difference::Certain,
+                        // A finding can still quote a value that the deploy replaces.
                         Difference::Certain => Difference::Quotable,
+                        // No report can show any other entry.
                         _ => Difference::UnreadableLists,
                     };
                 }
@@ -202,14 +212,17 @@ impl RunningTexts {
         self.fields().any(RunningField::is_visible)
     }
 
-    /// Matches the running texts with a committed `version`. `written_secrets` returns the secrets that it has in plain
-    /// text, and is only called if it matches.
+    /// Matches the running texts with a committed `version` of the stack, to learn which of their parts came from
+    /// variables. If a commit has `join ${TOKEN}`, the `otter` in a running `join otter` is a secret.
+    ///
+    /// `written_secrets` returns the secrets that the commit has in plain text, and is only called if it matches.
     pub fn add_commit<'s>(
         &mut self,
         version: &WrittenTexts,
         written_secrets: impl Fn() -> &'s [String],
     ) {
         for object in &mut self.objects {
+            // Skip the texts that no report can show.
             for running in
                 object.running.iter_mut().filter(|it| it.difference != Difference::UnreadableLists)
             {
@@ -219,13 +232,15 @@ impl RunningTexts {
                 for written in version.fields_in_place(&object.name, field) {
                     let pattern = version.pattern(&written.text);
                     if let Some(captures) = pattern.match_words(&field.text) {
-                        // Any label fits an entry that is only a variable.
+                        // A key that is only a variable fits any label, so it is no sign that this commit runs.
                         *has_commit |= version.has_known_key(written);
                         secrets.add(captures);
+                        // A password that the commit has in plain text is a secret in the running text too.
                         let repeated =
                             written_secrets().iter().filter(|it| field.text.contains(*it));
                         self.written_secrets.extend(repeated.cloned());
                     } else if let Some(captures) = pattern.match_loosely(&field.text) {
+                        // It only matches if a variable supplies several words, which is weak evidence.
                         secrets.add_possible(captures);
                     } else {
                         continue;
@@ -252,8 +267,11 @@ impl DifferingObject {
         Self { name, unchanged: unchanged.into_iter().map(|it| it.place).collect(), sent, running }
     }
 
-    /// Adds the `fields` that only the previous spec has. Reports only quote them about an update, or if the service
-    /// `has_other_news`, such as a task with an error.
+    /// Adds the `fields` of the spec that a service had before its last update, so that their secrets can be hidden
+    /// too. Skips those that the deploy sends anyway.
+    ///
+    /// A report quotes that spec only if the deploy changes the service, or if the service `has_other_news`, such as a
+    /// task with an error.
     pub(crate) fn add_previous(
         &mut self,
         fields: Vec<TextField>,
@@ -265,6 +283,8 @@ impl DifferingObject {
         for field in fields.into_iter().filter(|it| !self.sent.contains(it)) {
             let mut previous = RunningField::new(field, &self.sent, unknown);
             previous.is_previous = true;
+            // Mark the texts that no report can show, which need no search for their commit. That includes all previous
+            // values of `environment`.
             if !may_be_quoted || previous.is_variable() {
                 previous.difference = Difference::UnreadableLists;
             }

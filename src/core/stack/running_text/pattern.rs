@@ -38,15 +38,18 @@ impl<'a> Pattern<'a> {
         self.text.split_whitespace().map(|text| Self { text, ..self }).collect()
     }
 
-    /// Matches a text in which a variable can stand for anything, even for several words.
+    /// Matches this pattern with the text of a `running` service, and returns what each variable has supplied. A
+    /// variable can stand for anything, even for several words: `--key=${KEY}` finds `a b` in `--key=a b`.
     pub(super) fn match_loosely(self, running: &'a str) -> Option<Vec<Capture<'a>>> {
         let pieces = self.unknown.pieces(self.text);
+        // The pieces are the known texts around the variables, so a pattern without variables has only one.
         let [first, middle @ .., last] = &pieces[..] else {
             return (self.text == running).then(Vec::new);
         };
         let inner = running.strip_circumfix(first, last)?;
 
-        // Each known piece between two variables is somewhere between its earliest and its latest position.
+        // The text can be ambiguous, as `a:b:c` is for `${USER}:${KEY}`. Find the earliest and the latest possible
+        // position of each piece between two variables.
         let mut earliest = Vec::new();
         let mut from = 0;
         for piece in middle {
@@ -63,23 +66,29 @@ impl<'a> Pattern<'a> {
         latest.reverse();
 
         let capture = |(index, variable): (usize, &'a str)| {
+            // A variable reaches from the end of the piece before it to the start of the piece after it.
             let start = |all: &[Range<usize>]| index.checked_sub(1).map_or(0, |it| all[it].end);
             let end = |all: &[Range<usize>]| all.get(index).map_or(inner.len(), |it| it.start);
+            // Capture the widest text that it can have. It certainly has a value only if the narrowest is not empty.
             let text = &inner[start(&earliest)..end(&latest)];
             Capture { variable, text, has_value: start(&latest) < end(&earliest) }
         };
         Some(self.variables().enumerate().map(capture).collect())
     }
 
-    /// Matches a text word by word, so that `serve ${TOKEN}` does not match `serve --debug s3cret`. A word that is only a
-    /// variable can be missing, because it is empty.
+    /// Matches this pattern word by word with the text of a `running` service, and returns what the variables can have
+    /// supplied. `serve ${TOKEN}` matches `serve s3cret`, but not `serve --debug s3cret`.
+    ///
+    /// A word that is only a variable can be missing, because it is empty. So there can be several ways to match, and
+    /// the result covers all of them.
     pub(super) fn match_words(self, running: &'a str) -> Option<Vec<Capture<'a>>> {
         let written = self.words();
         let running: Vec<&str> = running.split_whitespace().collect();
         let may_be_missing = |word: Self| !word.has_known_text();
         let match_at = |word: Self, at: usize| word.match_loosely(running.get(at)?);
 
-        // For each written word, the positions in the running text that the words before it can lead to.
+        // First pass: `starts[i]` has the indexes of the running words at which the written word `i` can be, given the
+        // words before it. If there is none, the match fails.
         let mut starts = vec![BTreeSet::from([0])];
         for &word in &written {
             let before = starts.last()?;
@@ -91,10 +100,12 @@ impl<'a> Pattern<'a> {
             starts.push(Some(after).filter(|it| !it.is_empty())?);
         }
 
-        // Walk back, through the positions from which the rest matches too.
+        // Second pass, backward from the end of the running text, which must have been reached. `ends` has the indexes
+        // from which the later words match too, so only complete matches give captures.
         let mut ends = BTreeSet::from([*starts.last()?.get(&running.len())?]);
         let mut captures = Vec::new();
         for (&word, starts) in written.iter().zip(&starts).rev() {
+            // If the rest also matches without this word, its variable may be empty.
             let mut viable = if may_be_missing(word) { starts & &ends } else { BTreeSet::new() };
             let is_present = viable.is_empty();
             for &at in starts.iter().filter(|at| ends.contains(&(**at + 1))) {
@@ -110,12 +121,13 @@ impl<'a> Pattern<'a> {
         Some(captures)
     }
 
-    /// Finds the variables in a text that differs elsewhere too. A running word is in the place of a written one if it has
-    /// its known text, as with `--key=${KEY}`, or else if it follows the same word.
+    /// Guesses what the variables have supplied to a `running` text that doesn't match this pattern as a whole. For
+    /// example, `to b --key ${TOKEN}` finds `otter` in `to a --key otter`.
     pub(super) fn match_places(self, running: &'a str) -> Vec<Capture<'a>> {
         let written = self.words();
         let running: Vec<&str> = running.split_whitespace().collect();
-        let kept: BTreeSet<&str> = written.iter().map(|it| it.text).collect();
+        // A running word that the pattern has too is not the value of a variable.
+        let unchanged: BTreeSet<&str> = written.iter().map(|it| it.text).collect();
 
         let mut captures = Vec::new();
         for (index, word) in written.iter().enumerate() {
@@ -123,8 +135,11 @@ impl<'a> Pattern<'a> {
                 continue;
             }
             let predecessor = index.checked_sub(1).map(|it| written[it].text);
-            for (at, text) in running.iter().enumerate().filter(|(_, it)| !kept.contains(*it)) {
+            for (at, text) in running.iter().enumerate().filter(|(_, it)| !unchanged.contains(*it))
+            {
                 let follows_same_word = at.checked_sub(1).map(|it| running[it]) == predecessor;
+                // `--key=${KEY}` is recognized anywhere by its known text. A bare `${KEY}` takes only the word that
+                // follows the same word, and not if that is an option.
                 if word.has_known_text() || (follows_same_word && !is_option(text)) {
                     captures.extend(word.match_loosely(text).into_iter().flatten());
                 }

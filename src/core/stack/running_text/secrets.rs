@@ -24,7 +24,10 @@ pub(super) struct SuppliedSecrets {
 }
 
 impl SuppliedSecrets {
-    /// Adds what a `version` has in the key of a `running` field, as in `hook.${TOKEN}.path`.
+    /// Records the secrets in the key of a `running` field. If a `version` of the stack files has the label
+    /// `hook.${TOKEN}.path`, the `otter` in a running `hook.otter.path` is one.
+    ///
+    /// The `place` of a field is its key with its kind, such as `label team`.
     pub(super) fn add_key(
         &mut self,
         version: &WrittenTexts,
@@ -32,6 +35,7 @@ impl SuppliedSecrets {
         running: &TextField,
     ) {
         let in_place: Vec<_> = version.fields_in_place(object, running).collect();
+        // If the version has the running key literally, no variable has supplied a part of it.
         if in_place.iter().any(|it| it.place == running.place) {
             return;
         }
@@ -39,6 +43,7 @@ impl SuppliedSecrets {
         for written in in_place {
             let key = version.pattern(&written.place);
             let captures = key.match_loosely(&running.place).unwrap_or_default();
+            // A key that is only a variable fits any label, so such a match is weak evidence.
             if version.has_known_key(written) {
                 self.add(captures);
             } else {
@@ -59,7 +64,9 @@ impl SuppliedSecrets {
 }
 
 impl RunningTexts {
-    /// Returns the running values of secret variables. `known` are the secrets of today's deploy.
+    /// Returns the parts of the running texts that are secrets, so that reports can hide them. They are found by their
+    /// places: where the stack files or a commit have a variable such as `${TOKEN}`, or one of the `known` secrets of
+    /// today's deploy.
     pub(crate) fn secrets(&self, known: &BTreeSet<&str>) -> BTreeSet<String> {
         let mut unknown = self.today.unknown.clone();
         unknown.extend(&[KNOWN_SECRET.to_owned()]);
@@ -69,10 +76,13 @@ impl RunningTexts {
             for running in &object.running {
                 let SuppliedSecrets { certain, possible } = &running.secrets;
                 found.extend(certain.iter().cloned());
+                // A weak match counts only if no commit explains the text word by word.
                 found.extend(possible.iter().filter(|_| !running.has_commit).cloned());
 
                 let today = self.today.objects.get(&object.name).into_iter().flatten();
                 for written in today.filter(|it| is_same_place(it, &running.field, &unknown)) {
+                    // Put a variable in the place of each known secret, so that the running text there is captured too.
+                    // That finds the old value of a password that has been changed.
                     let text = with_variable_for(known, &written.text);
                     found.extend(in_place_of_secrets(
                         Pattern { text: &text, unknown: &unknown },
@@ -82,7 +92,7 @@ impl RunningTexts {
             }
         }
 
-        // A snapshot has hashed what it took for secrets.
+        // There is nothing to hide in an empty value, or in the hash that a snapshot stores instead of a secret.
         found.retain(|it| !it.is_empty() && !StoredHash::occurs_in(it));
         found
     }

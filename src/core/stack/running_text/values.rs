@@ -16,14 +16,17 @@ pub(super) enum RunningValue {
 }
 
 impl RunningTexts {
-    /// Returns the values that a variable which the shell has emptied certainly has in the running services, and that the
-    /// deploy takes from them.
+    /// Returns the running values that a deploy would wipe out, because the shell sets `variable` to an empty string.
+    ///
+    /// For example, the file has `command: join ${TOKEN}`, and the service runs `join otter`. With `TOKEN=`, the result
+    /// is `otter`. Only values whose place in the running text is certain are returned.
     pub fn lost_values<'a>(&'a self, variable: &'a str) -> impl Iterator<Item = &'a str> {
         self.objects.iter().flat_map(move |object| {
             let written = self.today.objects.get(&object.name).into_iter().flatten();
             let mut used = written.flat_map(|it| self.today.unknown.names_in(&it.text));
             let is_used = used.any(|it| it == variable);
 
+            // Only a service that still uses the variable gets the empty value, and only its current spec is replaced.
             let current = object.running.iter().filter(move |it| is_used && !it.is_previous);
             current.filter_map(move |running| {
                 let RunningValue::Text(value) = running.values.get(variable)? else { return None };
@@ -31,6 +34,7 @@ impl RunningTexts {
                 let keeps_value = |sent: &TextField| {
                     let mut patterns = self.today.patterns(&object.name, sent);
                     let sent_value = patterns.find_map(|it| value_in(variable, it, sent));
+                    // If the variable's place in the sent text is not certain, look for the value anywhere in it.
                     sent_value.map_or_else(|| sent.text.contains(value), |it| it == value)
                 };
                 let mut sent = object.sent.iter().filter(|it| it.place == running.field.place);
@@ -40,7 +44,9 @@ impl RunningTexts {
     }
 }
 
-/// Adds to `values` what the `running` text has for each of the `emptied` variables of a `pattern`, if that is certain.
+/// Records in `values` what a `running` text has for each variable of a `pattern` that the shell has `emptied`, which
+/// means set to an empty string. It is called for each version of the stack files, and skips a variable whose place in
+/// the text is not certain.
 pub(super) fn record(
     values: &mut BTreeMap<String, RunningValue>,
     pattern: Pattern,
@@ -49,6 +55,8 @@ pub(super) fn record(
 ) {
     for variable in pattern.variables().filter(|it| emptied.contains(*it)) {
         match value_in(variable, pattern, running) {
+            // One version in which the variable is empty overrides all others, because the text that they take for its
+            // value then has a different source.
             Some("") => {
                 values.insert(variable.to_owned(), RunningValue::Empty);
             }

@@ -40,6 +40,8 @@ pub(super) fn item(deploy: &Deploy) -> Item {
     out.item()
 }
 
+/// Returns an `update_config` or `rollback_config` as `docker stack config` prints it. That keeps `parallelism: 0`, but
+/// leaves out the other fields if they are zero or empty.
 fn update_config(it: &UpdateConfig) -> Item {
     let mut out = ShownFields::default();
     if let Some(it) = &it.parallelism {

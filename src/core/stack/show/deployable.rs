@@ -62,7 +62,8 @@ fn deployable(written: &Named<Service>) -> Item {
     out.item()
 }
 
-/// Removes the extensions, duplicates and overflows that a merged service can have.
+/// Prepares a merged service to be written as a stack file again. Drops its `x-` extensions, and corrects the repeated
+/// list items and overflowed sizes that Docker would not read back.
 fn correct_values(service: &mut Service) {
     service.extras.clear();
     for capabilities in [&mut service.cap_add, &mut service.cap_drop] {
@@ -72,8 +73,10 @@ fn correct_values(service: &mut Service) {
 
     let mut seen = BTreeSet::new();
     for host in &mut service.extra_hosts {
-        // Docker looks for `=` first, and allows the same host in both spellings.
-        if !seen.insert(host.value.clone()) || host.contains('=') {
+        // The schema wants unique items, but accepts `db=10.0.0.5` next to `db:10.0.0.5`.
+        let is_repeated = !seen.insert(host.value.clone());
+        // Docker looks for `=` before `:`, so it would split an entry that contains one at the wrong place.
+        if is_repeated || host.contains('=') {
             host.value = host.replacen(':', "=", 1);
         }
     }

@@ -167,6 +167,8 @@ fn network(network: &Network) -> Item {
     out.item()
 }
 
+/// Returns a top-level volume as `docker stack config` prints it: in Docker's order, and without empty fields. Docker
+/// prints `x-` keys other than `x-cluster-spec` only for an external volume.
 fn volume(volume: &Volume) -> Item {
     let mut out = ShownFields::default();
     out.word("name", volume.name.as_ref());
