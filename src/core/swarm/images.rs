@@ -6,11 +6,15 @@ use crate::stack::{Service, Stack};
 use crate::swarm::spec::{HealthConfig, Platform, ServiceSpec, Specs};
 use crate::value::image::Image;
 
-/// Adds the platforms that the Docker CLI would add, and records the facts that a spec has no field for.
+/// Adds what is known about the images of a stack to its `specs`.
+///
+/// The platforms go where the Docker CLI would put them. A spec has no field for a missing image or for the health
+/// check that results from an image, so those go to `specs.facts`.
 pub fn apply(stack: &Stack, specs: &mut Specs) {
     let images = &stack.images;
     for service in &stack.services {
         let Some(spec) = specs.services.get_mut(&service.name.value) else { continue };
+        // The CLI gets the platforms from the registry, which it doesn't ask with `--resolve-image never`.
         if !images.deploy.never_resolves
             && let Some(image) = images.facts(service)
         {
@@ -25,7 +29,9 @@ pub fn apply(stack: &Stack, specs: &mut Specs) {
     }
 }
 
-/// Returns the health check that the Engine runs, if the image has a say in it.
+/// Returns the timing of the health check that the Engine runs, if the image can make it differ from the `spec`. The
+/// test is `NONE` if no check runs, and is otherwise left out. Returns `None` if the spec's own check applies, or if
+/// the image is unknown.
 fn health_check(
     stack: &Stack,
     service: &Named<Service>,
@@ -33,12 +39,14 @@ fn health_check(
 ) -> Option<HealthConfig> {
     let config = stack.images.config(service)?;
     let Some(check) = stack.images.health_check(service) else {
-        // If the stack file has only times and the image has no command, no check runs.
+        // If the stack file has only times such as `interval`, and the image has no command, no check runs. That is
+        // only certain if no base image can supply one.
         let has_times = spec.task_template.container_spec.healthcheck.is_some();
         let none = || HealthConfig { test: vec!["NONE".to_owned()], ..HealthConfig::default() };
         return (has_times && ImageConfig::is_complete(config)).then(none);
     };
 
+    // An image's `HEALTHCHECK` supplies the times that the stack file leaves out.
     config.healthcheck.is_some().then(|| HealthConfig {
         interval: check.interval,
         start_period: check.start_period,

@@ -42,7 +42,8 @@ impl Lifetime {
         LifetimeClues::of_service(service).lifetime(is_called)
     }
 
-    /// Judges a service of a swarm. `all` are the services that may connect to it.
+    /// Guesses from its spec whether a service is meant to keep running or to end. `all` are the services that may
+    /// connect to it, which would show that it is a server.
     pub fn of_spec<'a>(spec: &ServiceSpec, all: impl IntoIterator<Item = &'a ServiceSpec>) -> Self {
         let container = &spec.task_template.container_spec;
         let stack = spec.labels.get(NAMESPACE_LABEL);
@@ -50,8 +51,10 @@ impl Lifetime {
             name: stack.map_or(spec.name.as_str(), |it| Namespace(it).strip(&spec.name)),
             is_job: spec.mode.is_job() || is_cron_job(spec),
             image: &container.image,
+            // The Engine API calls the entrypoint `command`, and the command `args`.
             entrypoint: container.command.iter().map(String::as_str).collect(),
             command: container.args.iter().map(String::as_str).collect(),
+            // `VIRTUAL_HOST` gives a service a route in `nginx-proxy`, as labels do in Traefik.
             is_expected_to_answer: spec.endpoint_spec.iter().any(|it| !it.ports.is_empty())
                 || has_route(spec.labels.iter().map(|(name, value)| (&**name, &**value)))
                 || container.env.iter().any(|it| it.starts_with("VIRTUAL_HOST="))
@@ -75,8 +78,11 @@ impl<'a> LifetimeClues<'a> {
         }
     }
 
+    /// Decides whether the program is meant to keep running or to end, taking the strongest clue first. `is_called`
+    /// tells whether another service connects to it.
     fn lifetime(&self, is_called: impl FnOnce() -> bool) -> Lifetime {
         if self.is_job || one_shot_word(&self.words()).is_some() {
+            // A known command such as `alembic upgrade head` ends, even if the service has a port.
             Lifetime::OneShot
         } else if self.is_expected_to_answer
             || self.server_of_image().is_some()
@@ -85,6 +91,7 @@ impl<'a> LifetimeClues<'a> {
         {
             Lifetime::Server
         } else if self.migrates() {
+            // A name such as `migrate.sh` is weaker evidence, because a server can migrate first and then serve.
             Lifetime::OneShot
         } else {
             Lifetime::Unknown
@@ -110,22 +117,26 @@ impl<'a> LifetimeClues<'a> {
     /// Returns the image if it is that of a known server, and the command starts that server. Such
     /// images also have clients and tools, as for a backup.
     fn server_of_image(&self) -> Option<RecognizedImage<'a>> {
+        // A known image without a purpose or a port, such as `alpine` or `python`, has no server.
         let known = image::recognize_image(self.image)
             .filter(|it| it.product.kind != Kind::Other || !it.product.ports.is_empty())?;
 
+        // These are the names of the image and of the product that it runs, each without its owner or registry.
         let products =
             [known.name(), known.program().origin()].map(|it| it.rsplit('/').next().unwrap_or(it));
         let starts_server = |command: &ProgramInvocation| {
             let mut words = command.words.iter().map(|it| program_name(&it.text));
-            // The start script of an image executes its arguments.
+            // The start script of an image executes its arguments, so skip it and any options to find the program.
             let first = words.find(|it| !it.starts_with('-') && !it.contains("entrypoint"));
             let first = first.unwrap_or_default();
+            // A server is often named after its product, with an optional `d` or `-server`, as in `redis-server`.
             SERVER_COMMANDS.contains(&first)
                 || products
                     .iter()
                     .any(|it| matches!(first.strip_prefix(it), Some("" | "d" | "-server")))
         };
 
+        // Without a command, or with one such as `--port 6380`, the image starts its default program.
         let has_only_options =
             self.entrypoint.is_empty() && self.command.first().is_none_or(|it| it.starts_with('-'));
         (has_only_options || CommandLine::of(&self.words()).commands.iter().any(starts_server))
@@ -174,8 +185,9 @@ fn migration_word(words: &[&str]) -> Option<usize> {
     operands.into_iter().find(|(name, _)| runs_migration(name)).map(|(_, item)| item)
 }
 
-/// Returns the program and the operands of the container's last command, without their directories. Each has the
-/// index of its item in `words`.
+/// Returns the program and the operands of the container's last command, without their directories: `npm`, `run` and
+/// `migrate` for `/usr/bin/npm run migrate`. Each comes with the index of its item in `words`, which are the entrypoint
+/// and the command.
 fn operands(words: &[&str]) -> Vec<(String, usize)> {
     let line = CommandLine::of(words);
     // Whatever precedes `--` only starts the rest, as `wait-for db --` does.
@@ -183,7 +195,8 @@ fn operands(words: &[&str]) -> Vec<(String, usize)> {
         .and_then(|it| it.words.rsplit(|word| word.text == "--").find(|part| !part.is_empty()))
         .unwrap_or_default();
 
-    // A server can have an option such as `--migrate`, or `--dir migrations`.
+    // Leave out the options and their values, because a server can have `--migrate` or `--dir migrations`. But what
+    // follows the option in `python -m shop.migrate` or `npm run -s migrate` is what runs.
     let takes_value = |word: &str| {
         word.starts_with('-') && !word.contains('=') && !["-m", "-s", "--silent"].contains(&word)
     };
@@ -409,26 +422,29 @@ fn last_command(line: &CommandLine) -> Option<&ProgramInvocation> {
     line.commands.iter().rfind(|it| !is_closing(it))
 }
 
-/// Returns whether a command is one of the known one-shot commands.
+/// Whether a command is known to run once and then exit, as `alembic upgrade head` does. `ONE_SHOT_COMMANDS` lists such
+/// programs with their subcommands.
 fn is_one_shot(command: &ProgramInvocation) -> bool {
     let words: Vec<_> = command.words.iter().map(|it| it.text.as_str()).collect();
     let known = |word: &&str| {
         let program = word.rsplit('/').next().unwrap_or(word);
         ONE_SHOT_COMMANDS.iter().find(|(name, _)| *name == program)
     };
-    let Some((at, (_, tasks))) =
+    // The program need not be the first word, as in `python manage.py migrate`.
+    let Some((at, (_, subcommands))) =
         words.iter().enumerate().find_map(|(at, it)| Some((at, known(it)?)))
     else {
         return false;
     };
 
     let rest = words[at + 1..].join(" ");
-    // Only options can come between the program and its subcommand, as in `alembic -c db.ini upgrade head`.
-    let is_later = |task: &str| {
-        (task.starts_with("--") || rest.starts_with('-'))
-            && format!("{rest} ").contains(&format!(" {task} "))
+    // The subcommand can come later if options precede it, as in `alembic -c db.ini upgrade head`, or if it is an
+    // option itself, as the `--create` of `kafka-topics` is.
+    let is_later = |subcommand: &str| {
+        (subcommand.starts_with("--") || rest.starts_with('-'))
+            && format!("{rest} ").contains(&format!(" {subcommand} "))
     };
-    tasks.iter().any(|it| rest.starts_with(it) || is_later(it))
+    subcommands.iter().any(|it| rest.starts_with(it) || is_later(it))
 }
 
 #[cfg(test)]

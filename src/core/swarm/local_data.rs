@@ -51,25 +51,29 @@ pub fn data_mounts(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
     })
 }
 
+/// Guesses from its paths whether a bind mount holds data of the service, instead of configuration or a socket.
 fn is_bound_data(mount: &Mount, spec: &ServiceSpec) -> bool {
+    // A target such as `/uploads`, or the data directory of the image's program, counts whatever the source is.
     if is_data_directory(&mount.target, &data_paths(spec)) {
         return true;
     }
+    // A source such as `/etc` belongs to the node, and a target such as `/tmp` is for temporary files.
     if is_system_path(&mount.source) || is_scratch(&mount.target) {
         return false;
     }
 
     let target = mount.target.trim_end_matches('/');
+    // A single file is configuration, unless it has a name such as `app.db`.
     if has_extension(target) {
         return is_data_file(target);
     }
-    // A program's own directory has its data, as in `/pulsar/data/bookkeeper`. `/data/movies` is often a shared library.
+    // A program's own directory has its data, as in `/pulsar/data/bookkeeper`. Skip the root and the top directory,
+    // because `/data/movies` is often a shared library.
     let is_below_own_data = target.split('/').skip(2).any(|it| it == "data");
-    // The images of LinuxServer.io keep their databases in `/config`.
-    is_below_own_data
-        || path_contains("/var/lib", target)
-        || target == "/config"
-        || is_data_directory(&mount.source, &[])
+    // Programs keep their state below `/var/lib`, and the images of LinuxServer.io in `/config`.
+    let is_state_directory = path_contains("/var/lib", target) || target == "/config";
+    // The name of the source can also show it, as in `/srv/shop/data:/app/state`.
+    is_below_own_data || is_state_directory || is_data_directory(&mount.source, &[])
 }
 
 /// Returns the directories in which the program of a service can keep its data.

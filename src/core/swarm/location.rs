@@ -146,6 +146,10 @@ fn network_place(stack: &Stack, service: &Service, target: &str) -> Option<Value
     })
 }
 
+/// Returns where the mount with this `index` in the container's spec is written in the stack file.
+///
+/// `path` is the field that the manager refuses, such as `Mounts[].Source`. Any field but the source is located at the
+/// target in the short syntax, as in `data:/var/lib/data`, and at the whole mount in the long syntax.
 fn mount_place(
     service: &Service,
     container: &ContainerSpec,
@@ -153,7 +157,7 @@ fn mount_place(
     index: usize,
 ) -> Option<ValueLocation> {
     let sent = container.mounts.get(index)?;
-    // The indexes differ if the spec has left out a mount.
+    // The indexes differ if the spec has left out a mount. Then take the last mount with the same target.
     let mount = if service.volumes.len() == container.mounts.len() {
         service.volumes.get(index)?
     } else {
@@ -209,19 +213,24 @@ pub(super) struct ObjectLocations<'a> {
 }
 
 impl<'a> ObjectLocations<'a> {
-    /// If `at_own` is set, an object with a custom `name` is located at that value instead of its
-    /// key.
+    /// Indexes the locations of networks, secrets or configs. `all` has each object with its custom `name`, if any.
+    ///
+    /// An object is located at its key. With `points_at_name`, one that has a custom `name` is located at that value.
     pub(super) fn of<T: 'a>(
         all: impl DoubleEndedIterator<Item = (&'a Named<T>, Option<&'a Text>)>,
-        at_own: bool,
+        points_at_name: bool,
     ) -> Self {
         let mut places = Self { own: FxHashMap::default(), section: FxHashMap::default() };
         // Reversed, so that the first of several objects with the same name wins.
         for (object, own) in all.rev() {
             match own.filter(|it| !it.value.is_empty()) {
                 Some(own) => {
-                    let at =
-                        if at_own || own.place.is_unset() { own.place } else { object.name.place };
+                    // If the name has an unset variable, its location carries that fact to the problem.
+                    let at = if points_at_name || own.place.is_unset() {
+                        own.place
+                    } else {
+                        object.name.place
+                    };
                     places.own.insert(&own.value, at);
                 }
                 None => {

@@ -76,17 +76,21 @@ fn service_problems(stack: &Stack, specs: &Specs) -> Vec<Problem> {
 
 /// Validates the networks that the deploy creates.
 fn network_problems(stack: &Stack, specs: &Specs) -> Vec<Problem> {
-    let networks =
-        ObjectLocations::of(stack.networks.iter().map(|it| (it, it.value.name.as_ref())), false);
+    // The problem can also be in a subnet, so point at a network's key instead of its `name`.
+    let points_at_name = false;
+    let with_names = stack.networks.iter().map(|it| (it, it.value.name.as_ref()));
+    let networks = ObjectLocations::of(with_names, points_at_name);
 
     let mut found = Vec::new();
     for spec in specs.networks.values() {
         for refusal in validate::network(spec) {
-            let refused = match &refusal.reason {
+            let refused_text = match &refusal.reason {
                 Refused::Subnet { subnet, .. } | Refused::Address { subnet, .. } => subnet,
                 _ => &spec.name,
             };
-            let is_unknown = stack.unknown_values.occur_in(refused);
+            // The real deploy may be valid if only it knows a part of the text, as in `subnet: ${SUBNET}`, or if the
+            // stack's name is a guess.
+            let is_unknown = stack.unknown_values.occur_in(refused_text);
             if is_unknown || is_from_guessed_name(stack, &refusal, &spec.name, &spec.labels) {
                 continue;
             }
@@ -102,19 +106,22 @@ fn file_object_locations(objects: &[Named<FileObject>]) -> ObjectLocations<'_> {
     ObjectLocations::of(objects.iter().map(|it| (it, it.value.name.as_ref())), true)
 }
 
-/// Returns whether a name is refused only because of a guessed stack name, or of a mark in its key.
+/// Whether the `name` of a service or another object may be refused only because it is not the one that the real deploy
+/// sends. `labels` are those of its spec, which have the stack's name.
 pub(crate) fn is_from_guessed_name(
     stack: &Stack,
     refusal: &Refusal,
     name: &str,
     labels: &BTreeMap<String, String>,
 ) -> bool {
+    // A script replaces a mark in the key, as in `web-{{ node }}`, before the deploy.
     if matches!(refusal.reason, Refused::ServiceName(_) | Refused::ObjectName(..))
         && stack.unknown.has_mark(name)
     {
         return true;
     }
 
+    // A name such as `shop_web` starts with that of the stack, so a guess can push it over the manager's limit.
     let limit = match refusal.reason {
         Refused::ServiceName(NameFault::TooLong) => 63,
         Refused::ObjectName(_, NameFault::TooLong) => 64,
@@ -122,6 +129,7 @@ pub(crate) fn is_from_guessed_name(
     };
     let key = labels.get(NAMESPACE_LABEL).and_then(|it| Namespace(it).key_of(name));
     let is_guessed = stack.unknown.name || stack.unknown.is_name_inferred;
+    // The guess is to blame only if the key leaves room for a stack name of one character.
     is_guessed && key.is_some_and(|key| "_".len() + key.len() < limit)
 }
 
@@ -147,6 +155,8 @@ fn name_problems(
         .collect()
 }
 
+/// Turns a conflict between two services, such as a port that both publish, into a problem that points at both in the
+/// stack file. Returns `None` for a conflict between networks, secrets or configs.
 fn clash(stack: &Stack, specs: &Specs, clash: Clash) -> Option<Problem> {
     let (Subject::Service(key), Subject::Service(with)) = (&clash.subject, &clash.with) else {
         return None;

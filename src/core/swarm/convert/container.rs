@@ -332,9 +332,11 @@ fn environment(service: &Service) -> Vec<String> {
     lines
 }
 
+/// Converts `dns` and `dns_search` as the client of this `release` does. Returns `None` if it sends no DNS settings.
 fn dns(service: &Service, release: Release) -> Option<DnsConfig> {
     let servers = service.dns.as_deref();
     let search = service.dns_search.as_deref();
+    // Docker 28 sends the settings even for `dns: []`, and Docker 29 only if a list has an item.
     let is_sent = match release {
         Release::V28 => servers.is_some() || search.is_some(),
         Release::V29 => [servers, search].into_iter().flatten().any(|it| !it.is_empty()),
@@ -344,6 +346,8 @@ fn dns(service: &Service, release: Release) -> Option<DnsConfig> {
     let nameservers = match release {
         Release::V28 => servers,
         Release::V29 => {
+            // Docker 29 normalizes the addresses, and drops invalid ones. One with a variable that only the deploy
+            // knows can't be parsed, and stays as it is.
             let sent = |it: &String| if it.contains("${") { Some(it.clone()) } else { address(it) };
             servers.iter().filter_map(sent).collect()
         }

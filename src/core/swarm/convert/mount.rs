@@ -95,8 +95,11 @@ impl SpecConverter<'_> {
         self.full_name(&volume.name.value, volume.value.name.as_ref())
     }
 
+    /// Completes the `spec` of a mount of the type `volume` with the volume's name in the swarm and its options. Fails
+    /// if the stack doesn't declare the volume.
     fn volume(&self, mount: &Mount, spec: &mut MountSpec) -> Result<(), Box<StackProblemDetails>> {
-        // Docker ignores all options of an anonymous volume.
+        // Docker ignores all options of an anonymous volume, which has no source. A source that only the deploy knows,
+        // as in `${DATA}:/data`, can't be looked up.
         let key = mount.source.as_ref().filter(|source| {
             !source.value.is_empty() && self.stack.unknown_values.text(source.place).is_none()
         });
@@ -163,6 +166,8 @@ fn check_source(source: &str, kind: MountType) -> Result<(), MountFault> {
 
 /// Checks for options that belong to a different mount type, in the same order as Docker.
 fn check_options(mount: &Mount, kind: MountType) -> Result<(), MountFault> {
+    // Each word is printed as it is, as in "bind options are incompatible with type volume". `images` and `image` both
+    // stand for the `image` section.
     let order: &[&'static str] = match kind {
         MountType::Volume => &["images", "tmpfs", "bind", "cluster"],
         MountType::Bind => &["volume", "image", "tmpfs", "cluster"],

@@ -83,16 +83,19 @@ impl SpecConverter<'_> {
         }
     }
 
-    /// Checks that an external network exists and has swarm scope.
+    /// Reports the external network `name` if the swarm lacks it, or if its scope is not `swarm`.
     fn look_up(&mut self, name: &str, place: ValueLocation) {
+        // The Engine's own networks, such as `host`, need no check.
         if !user_defined(name) {
             return;
         }
 
+        // `scopes` overrides the list of all networks. An empty scope means that the network is missing.
         let all = self.existing.networks.as_ref();
         let scope = match (self.existing.scopes.get(name), all) {
             (Some(scope), _) => scope.clone(),
             (None, Some(all)) => all.get(name).cloned().unwrap_or_default(),
+            // If the swarm's networks are not known, assume that it exists.
             (None, None) => return,
         };
         if scope == "swarm" {

@@ -107,6 +107,8 @@ fn order(port: &PortConfig) -> (u32, u32, &str, &str) {
     (port.published_port, port.target_port, &port.protocol, &port.publish_mode)
 }
 
+/// Converts `ports` and `endpoint_mode`, with the ports in the order in which the client of this `release` sends them.
+/// A port number that is not set becomes 0.
 fn endpoint(service: &Service, release: Release) -> EndpointSpec {
     let port = |port: &crate::stack::model::Port| PortConfig {
         name: String::new(),
@@ -117,7 +119,8 @@ fn endpoint(service: &Service, release: Release) -> EndpointSpec {
     };
     let mut ports: Vec<_> = service.ports.iter().map(port).collect();
     match release {
-        // With 13 or more ports, the order in which this client leaves ties is not known.
+        // Docker 28 compares only the published port. Its sort keeps ties in file order for up to 12 ports. With more,
+        // their real order is not known.
         Release::V28 => ports.sort_by_key(|it| it.published_port),
         Release::V29 => ports.sort_by(|a, b| order(a).cmp(&order(b))),
     }

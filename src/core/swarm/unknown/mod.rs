@@ -135,10 +135,12 @@ impl ServiceSpec {
 }
 
 impl UnknownSpecPart {
-    /// Writes a value into the place of this part.
+    /// Writes a `value` into the JSON of a `spec`, at the field that this unknown part was taken from, such as
+    /// `/Mode/Replicated/Replicas`. Creates missing parents, and appends the value if the part is an item of a list.
     pub(crate) fn put(&self, value: Value, spec: &mut Value) {
         let mut place = spec;
         for key in self.pointer.split('/').skip(1) {
+            // Indexing turns null into an object, but panics for any other value that is not one.
             if !place.is_object() {
                 *place = Value::Null;
             }

@@ -21,15 +21,18 @@ fn has_unknown(value: &Value, names: &Placeholders) -> bool {
     }
 }
 
-/// Whether some values of the unknown parts make `pattern` equal to `value`. Fields that only `value`
-/// has do not count, and neither do IDs.
+/// Whether the JSON of a spec, `pattern`, equals `value` for some values of the variables in `names`, which only the
+/// deploy knows. Fields that only `value` has do not count, because the manager adds some.
 pub(crate) fn may_equal(pattern: &Value, value: &Value, names: &Placeholders) -> bool {
     match (pattern, value) {
         (Value::String(one), Value::String(other)) => names.may_equal(one, other),
+        // A string such as `${COUNT}` can stand for a value of any other type.
         (Value::String(text), _) | (_, Value::String(text)) => names.occur_in(text),
         (Value::Object(fields), Value::Object(others)) => fields.iter().all(|(key, it)| {
             let other = others.get(key).unwrap_or(&Value::Null);
-            (key.ends_with("ID") && key.len() > 3) || may_equal(it, other, names)
+            // Only the swarm knows a real `SecretID` or `ConfigID`. The short `UID` and `GID` are settings, and count.
+            let is_object_id = key.ends_with("ID") && key.len() > "UID".len();
+            is_object_id || may_equal(it, other, names)
         }),
         (Value::Array(one), Value::Array(other)) => {
             one.len() == other.len()

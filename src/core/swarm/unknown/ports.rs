@@ -31,28 +31,33 @@ impl<'a> VariablePort<'a> {
         service.ports.iter().filter_map(|it| Self::of(it, stack)).collect()
     }
 
+    /// Returns a port such as `${PORT}:80`, whose published number only the deploy knows, if it can be compared with
+    /// other ports by the text of that number.
     fn of(port: &Port, stack: &'a Stack) -> Option<Self> {
         let FieldValue::Unknown(place) = FieldValue::of(&port.published) else { return None };
         let written = stack.unknown_values.text(place)?;
+        // The short syntax is `[IP:]PUBLISHED:TARGET`.
         let published = if port.short { written.rsplit(':').nth(1)? } else { written };
 
-        // With an empty value, Swarm picks a free port. A template can give a placeholder another value at each place.
+        // The same text need not be the same number. `${PORT:-}` may be empty, for which Swarm picks a free port, and a
+        // template can give a placeholder another value at each place.
         let mut uses = stack.variables.iter().filter(|it| it.place.span == place.span);
         let may_differ = uses.any(|it| it.has_default) || stack.unknown.is_template;
+        // Whether two ports conflict also depends on their protocols and modes.
         let is_rest_known =
             [&port.protocol, &port.mode].iter().all(|it| !FieldValue::of(*it).is_unknown());
-        (is_rest_known && !may_differ && stack.unknown_values.names.occur_in(published)).then(
-            || Self {
-                published,
-                transport: port.transport(),
-                is_ingress: text(port.mode.as_ref()) != "host",
-                // A refusal of it holds for any port number.
-                place: ValueLocation {
-                    written: SourceMapping::Interpolated { unset: false },
-                    ..place
-                },
-            },
-        )
+        if may_differ || !is_rest_known {
+            return None;
+        }
+
+        // The variable must be in the published number itself, and not in another part of the string.
+        stack.unknown_values.names.occur_in(published).then(|| Self {
+            published,
+            transport: port.transport(),
+            is_ingress: text(port.mode.as_ref()) != "host",
+            // A refusal of it holds for any port number, so it must not be blamed on an unset variable.
+            place: ValueLocation { written: SourceMapping::Interpolated { unset: false }, ..place },
+        })
     }
 
     fn has_number_of(&self, other: &Self) -> bool {
@@ -75,7 +80,10 @@ pub(crate) struct PortRefusal<'a> {
     pub other: Option<Other>,
 }
 
-/// Returns the refusals of the variable ports of a stack. `name_of` gives the name of a service in the swarm.
+/// Returns the manager's refusals of ports that have a variable which only the deploy knows. They hold for any value,
+/// as when two services publish `${PORT}:80`.
+///
+/// `name_of` gives the name of a service in the swarm.
 pub(crate) fn refusals(
     stack: &Stack,
     name_of: impl Fn(&str) -> Option<String>,
@@ -135,7 +143,10 @@ impl<'a> PublishedPort<'a> {
     }
 }
 
-/// Returns the refusals that involve a port such as `80:${PORT}`. The specs omit it too, but its target does not matter.
+/// Returns the manager's refusals that involve a port such as `80:${PORT}`, whose target only the deploy knows. The
+/// specs omit such a port, so their validation misses that its published number is taken, for example.
+///
+/// `name_of` gives the name of a service in the swarm.
 fn refusals_for_any_target(
     stack: &Stack,
     name_of: impl Fn(&str) -> Option<String>,
@@ -150,8 +161,10 @@ fn refusals_for_any_target(
         let service = port.service.name.value.as_str();
         let place = port.number.place;
         let key = (port.number.value, port.transport);
+        // A conflict between two ports with known targets is not hidden: the validation of the specs reports it.
         let holder = first_holders.get(&key).filter(|it| it.has_hidden_conflict_with(&port));
 
+        // With `endpoint_mode: dnsrr`, a service can't publish any port on the routing mesh.
         let has_dnsrr = port.service.endpoint_mode().is(|it| it == "dnsrr");
         if port.has_unknown_target && port.is_ingress && has_dnsrr {
             let reason = Refused::MeshPortWithDnsrr;

@@ -14,17 +14,22 @@ use crate::value::constraint;
 use crate::value::keyword::MountType;
 use crate::value::namespace::Namespace;
 
-/// Moves the unknown values of a converted stack from its specs to their `facts`.
+/// Takes the values that only the deploy knows out of the `specs`, and records them in `specs.facts`.
+///
+/// For `replicas: ${COUNT}`, a converted spec has a stand-in number, which must not be planned or compared like a real
+/// one.
 pub fn withdraw(stack: &Stack, namespace: &str, specs: &mut Specs) {
     if stack.unknown_values.names.is_empty() {
         return;
     }
 
     let names = Arc::new(stack.unknown_values.names.clone());
+    // A network with `driver: ${DRIVER}` is assumed to get the default driver.
     for network in specs.networks.values_mut().filter(|it| names.occur_in(&it.driver)) {
         "overlay".clone_into(&mut network.driver);
     }
 
+    // A volume's driver is a part of each mount that uses it, so an unknown one makes those mounts unknown.
     let has_unknown_driver = |it: &&Named<Volume>| names.occur_in(text(it.driver.as_ref()));
     let volumes = stack.volumes.iter().filter(has_unknown_driver);
     let drivers = volumes.map(|it| (it.name.value.as_str(), text(it.driver.as_ref()))).collect();
@@ -113,18 +118,20 @@ impl<'a> Withdrawal<'a> {
         }
     }
 
-    /// Withdraws the items of lists.
+    /// Removes the list items with a value that only the deploy knows from a `spec`, such as the port `${PORT}:80`, and
+    /// records them in `self.parts`.
     fn lists(&mut self, service: &Service, spec: &mut ServiceSpec) {
         let task = &mut spec.task_template;
         if let Some(placement) = &mut task.placement {
             let names = self.names;
+            // A constraint that no value makes valid stays in the spec, so that the manager's refusal is reported.
             let is_unknown = |it: &mut String| names.occur_in(it) && may_be_valid(it);
             for constraint in placement.constraints.extract_if(.., is_unknown) {
                 self.add_item(CONSTRAINTS, constraint.into());
             }
         }
 
-        // The converter has left out the networks that it cannot look up.
+        // A network with an unknown name only needs to be recorded, because the converter has already left it out.
         for network in service.networks.iter().filter(|it| self.names.occur_in(&it.name.value)) {
             self.add_item("/TaskTemplate/Networks", network.name.value.as_str().into());
         }

@@ -23,6 +23,8 @@ fn refused(field: Field, choice: Choice, word: &str) -> Refusal {
     Refusal::new(field, Refused::Word(choice, word.to_owned()))
 }
 
+/// Returns what the Engine refuses in a container's credential spec, config references and mounts, before it passes the
+/// service to the manager.
 fn container(spec: &ContainerSpec) -> Vec<Refusal> {
     let privileges = spec.privileges.as_ref();
     let mut refusals: Vec<_> = privileges

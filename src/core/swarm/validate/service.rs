@@ -63,6 +63,8 @@ fn update(config: &UpdateConfig, mode: &Mode) -> Vec<Refusal> {
     refusals
 }
 
+/// Validates the ports of one service. The manager refuses a port that is published twice with the same protocol, and
+/// any port on the routing mesh with `endpoint_mode: dnsrr`.
 fn endpoint(endpoint: &EndpointSpec) -> Vec<Refusal> {
     let mut taken = FxHashMap::default();
     let mut refusals = Vec::new();
@@ -72,6 +74,7 @@ fn endpoint(endpoint: &EndpointSpec) -> Vec<Refusal> {
             refusals.push(Refusal::new(field, Refused::MeshPortWithDnsrr));
         }
 
+        // For 0, a free port is picked, so it can't be a duplicate.
         if port.published_port == 0 {
             continue;
         }

@@ -55,6 +55,8 @@ pub fn stack(specs: &Specs) -> Vec<Clash> {
     clashes
 }
 
+/// Finds the `objects` whose names differ only in case, such as `web` and `WEB`, which Swarm takes for the same name.
+/// `object` is their kind, or `None` for services.
 fn same_names<'a>(
     objects: impl Iterator<Item = (Subject, &'a str)>,
     object: Option<Object>,
@@ -115,8 +117,10 @@ fn ports(services: &BTreeMap<String, ServiceSpec>) -> Vec<Clash> {
     let mut clashes = Vec::new();
     for (key, spec) in services {
         let ports = spec.endpoint_spec.iter().flat_map(|it| &it.ports).enumerate();
+        // For 0, a free port is picked, so it can't conflict.
         for (index, port) in ports.filter(|(_, it)| it.published_port != 0) {
             let users = taken.entry((port.published_port, port.transport())).or_default();
+            // A port that one service repeats is reported by the validation of that service instead.
             if let Some((user, is_mesh)) = users.first_in_conflict(port.is_ingress())
                 && user.key != key
             {

@@ -61,11 +61,14 @@ struct Control<'a> {
 }
 
 impl<'a> Reader<'a> {
+    /// Reads a whole Go template, and evaluates it for a sample task. An *action* is a part between `{{` and `}}`, and
+    /// the text around the actions is copied to the output. Fails at the first syntax error.
     fn read(&mut self) -> Result<(), TemplateStop> {
         let mut end = 0;
         for action in actions(self.template) {
             self.write(Some(action.before));
             end = action.range.end;
+            // Some errors name the line on which the latest action started, and a comment doesn't count as one.
             if !action.is_comment() {
                 self.action = action.range.start;
             }
@@ -73,6 +76,7 @@ impl<'a> Reader<'a> {
         }
 
         self.write(Some(&self.template[end..]));
+        // Each block, such as `{{if}}`, must have had its `{{end}}`.
         if self.open.is_empty() {
             return Ok(());
         }
@@ -144,17 +148,23 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Reads a pipeline and returns its value. If it has none, the result is Docker's error.
+    /// Reads a pipeline of a Go template, such as `.Node.ID | printf "%s"`, and returns its value for the sample task.
+    /// `context` names the construct that has it, such as `if`.
+    ///
+    /// Only a syntax error is returned. An error during evaluation becomes the result of the whole template instead,
+    /// unless a syntax error follows.
     fn pipeline(
         &mut self,
         words: &[TemplateWord<'a>],
         context: &'a str,
     ) -> Result<TemplateValue, TemplateStop> {
         let mut outcome = expression::read(words, context, &mut self.scope)?;
+        // In a branch that may not run, or once the result is final, only the syntax counts.
         if !self.is_reached() {
             return Ok(TemplateValue::Unknown);
         }
 
+        // `range` also fails for a value that it can't iterate over, such as a string.
         if context == "range" {
             outcome.value = outcome.value.and_then(TemplateValue::iterable);
         }
@@ -273,12 +283,13 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// Makes the result an error if no action defines the template that the action `words` calls.
+    /// Checks a call such as `{{template "name"}}` in a Go template. If no `define` or `block` has that name, Docker's
+    /// error becomes the result. `words` are the keyword, the name, any argument, and the closing `}}`.
     fn check_defined(&mut self, words: &[TemplateWord<'a>]) {
         let name_in = |word: &TemplateWord| {
             if word.class == TemplateWordKind::Text { literal::unquote(word.text) } else { None }
         };
-        // `expansion` is the name of the whole template.
+        // Docker calls the whole template `expansion`, so that name is always defined.
         let Some(name) = name_in(&words[1]).filter(|it| it != "expansion") else { return };
         let defines = |words: &[TemplateWord]| {
             matches!(words, [keyword, own, ..]
@@ -290,6 +301,7 @@ impl<'a> Reader<'a> {
 
         let message = format!("template {} not defined", go_quote(&name));
         let value = Err(ExpressionError::Misuse(TemplateMisuse::UndefinedTemplate, message));
+        // The error points at the name, and quotes the call without its `}}`.
         let place = ActionLocation { at: words[1].at, words: &words[..words.len() - 1] };
         self.settle(ExpressionResult { value, place }.report(self.template).map(|_| None));
     }

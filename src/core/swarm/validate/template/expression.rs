@@ -184,7 +184,8 @@ impl<'w, 'a> Draft<'w, 'a> {
     }
 }
 
-/// Returns the number of words in a leading `$a :=` or `$a, $b :=`. Only `range` may declare two variables.
+/// Returns the number of words in the `$a :=` or `$a, $b :=` with which a pipeline of a Go template starts, or 0 if
+/// there is none. `context` names the construct that has the pipeline. Only `range` may declare two variables.
 fn declaration_length(words: &[TemplateWord], context: &str) -> Result<usize, TemplateStop> {
     use TemplateWordKind::{Assignment, Comma, End, Variable};
 
@@ -195,6 +196,7 @@ fn declaration_length(words: &[TemplateWord], context: &str) -> Result<usize, Te
         [Variable, Comma, ..] if context != "range" => Err(too_many(&words[1])),
         [Variable, Comma, Variable, Comma] => Err(too_many(&words[3])),
         [Variable, Comma, Variable, Assignment] => Ok(4),
+        // In `range $a, $b` without `:=`, only `$a,` is the declaration, and the rest is read as the pipeline.
         [Variable, Assignment, ..] | [Variable, Comma, Variable | End, _] => Ok(2),
         [Variable, Comma, ..] => {
             Err(TemplateStop::syntax(&words[1], "range can only initialize variables"))
