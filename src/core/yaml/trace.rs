@@ -21,13 +21,15 @@ pub enum Step {
 /// Lists the nodes of all documents up to the first error, and returns Docker's message for that
 /// error.
 pub fn trace(text: &str) -> (Vec<Step>, Option<String>) {
-    let mut composer = Composer::new(text, OutlineExtent::Everything, false);
+    let is_json = false;
+    let mut composer = Composer::new(text, OutlineExtent::Everything, is_json);
     let mut steps = Vec::new();
     loop {
-        let outcome = composer.document();
+        let found_document = composer.document();
         let graph = &composer.graph;
-        match outcome {
+        match found_document {
             Ok(true) if graph.unknown.is_empty() => {}
+            // Our parser only records an alias without an anchor, but go-yaml stops at the first one.
             Ok(true) => {
                 let name = graph.unknown[0].name;
                 return (steps, Some(format!("yaml: unknown anchor '{name}' referenced")));

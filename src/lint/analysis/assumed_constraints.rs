@@ -33,9 +33,11 @@ struct OpenConstraint {
     choices: Vec<String>,
 }
 
-/// Returns the `stacks` with a value for each such constraint. `shortage` measures how badly some stacks fit.
+/// Returns the `stacks` with a value for each constraint such as `node.hostname == ${DB_NODE}`, whose variable is
+/// unknown. It chooses the values with which the tasks fit best, so that a shortage of room holds for any value.
 ///
-/// If there are too many combinations to find one that fits, the constraints stay out of the specs.
+/// `shortage` measures how badly some stacks fit. If there are too many combinations to find one that fits, the
+/// constraints stay out of the specs.
 pub(super) fn with_values<S: Ord>(
     stacks: Vec<SimulatedStack>,
     cluster: &Cluster,
@@ -48,6 +50,8 @@ pub(super) fn with_values<S: Ord>(
 
     let mut specs = stacks.iter().flat_map(|it| it.member.specs.services.values());
     let combinations = open.iter().fold(1, |all: usize, it| all.saturating_mul(it.choices.len()));
+    // Trials are slow, and needless if there is no choice, or if only constraints decide where tasks can run.
+    // Combination 0 has the most promising value of each constraint.
     if combinations == 1 || !specs.any(|it| can_compete(it) || has_other_needs(it)) {
         return with_combination(&stacks, &open, 0);
     }
@@ -64,6 +68,7 @@ pub(super) fn with_values<S: Ord>(
         tried.push((result, number));
     }
 
+    // The best trial is only known to be the best combination if all were tried.
     match tried.into_iter().min() {
         Some((_, best)) if combinations <= MAX_TRIALS => with_combination(&stacks, &open, best),
         _ => stacks,
@@ -78,7 +83,10 @@ fn has_other_needs(spec: &ServiceSpec) -> bool {
         || !task.container_spec.mounts.is_empty()
 }
 
-/// Adds one choice of each `open` constraint to the specs. The digits of `number` select them.
+/// Returns a copy of `stacks` in which each `open` constraint, whose value is unknown, gets one of its choices.
+///
+/// `number` counts through all combinations like an odometer. With two constraints of three choices each, 0 takes the
+/// first choice of both, 1 the second choice of the first constraint, and 3 the second choice of the second.
 fn with_combination(
     stacks: &[SimulatedStack],
     open: &[OpenConstraint],
@@ -99,21 +107,28 @@ fn with_combination(
     stacks
 }
 
+/// Finds the constraints with an unknown value, such as `node.hostname == ${DB_NODE}`, and the values to try for each.
+/// The services of one stack that have the same constraint share an entry, because they get the same value.
 fn open_constraints(stacks: &[SimulatedStack], cluster: &Cluster) -> Vec<OpenConstraint> {
     let mut open: Vec<OpenConstraint> = Vec::new();
     for (stack, SimulatedStack { member, .. }) in stacks.iter().enumerate() {
+        // The services that have each constraint, by its two sides as they are written.
         let mut users: BTreeMap<(&str, &str), Vec<String>> = BTreeMap::new();
         for (key, spec) in &member.specs.services {
             let unknown =
                 member.specs.facts.of(spec).unknown.iter().flat_map(ServiceUnknowns::equalities);
+            // Values can be tried for a hostname, an ID or a label. The labels of made-up nodes prove nothing.
             let applicable = unknown.filter(|(it, _)| {
                 is_key_of_one_node(it)
                     || (it.starts_with("node.labels.") && !member.has_assumed_nodes)
             });
-            // A second one would have to fit the first, so it stays out of the spec.
+            // Only one constraint of a service gets a value, because a second would have to fit the first. One that
+            // selects a single node is preferred.
             if let Some(equality) = applicable.min_by_key(|(it, _)| !is_key_of_one_node(it)) {
                 users.entry(equality).or_default().push(key.clone());
             } else if is_pinned_by_unknown_label(spec, member) {
+                // A hostname stands in for the label. The service's key takes the place of the value, so that each such
+                // service gets a choice of its own.
                 users.entry(("node.hostname", key)).or_default().push(key.clone());
             }
         }
@@ -138,7 +153,11 @@ fn is_pinned_by_unknown_label(spec: &ServiceSpec, member: &SwarmMember) -> bool 
         && !node_local_storage(spec, &member.inventory.shared_paths).is_empty()
 }
 
-/// Returns a constraint for each value of `key` that is worth trying for these services, and at least one.
+/// Returns the constraints to try in place of one such as `node.hostname == ${DB_NODE}`, the most promising first.
+/// There is always at least one.
+///
+/// `key` is its left side, and `specs` are the services that have it. `has_data` says whether one of them keeps data on
+/// its node. `earlier` are the constraints whose choices are already ranked.
 fn choices(
     key: &str,
     specs: &[&ServiceSpec],
@@ -149,6 +168,7 @@ fn choices(
     let mut nodes_by_choice: BTreeMap<String, Vec<usize>> = BTreeMap::new();
     for (index, node) in cluster.nodes.iter().enumerate() {
         let choice = value_of(key, node).map(|it| format!("{key} == {it}"));
+        // Skip a value that the syntax of constraints does not allow.
         if let Some(choice) = choice.filter(|it| constraint::read(it).is_ok()) {
             nodes_by_choice.entry(choice).or_default().push(index);
         }
@@ -157,22 +177,27 @@ fn choices(
     let running = cluster.tasks.iter().flatten().filter(|it| it.state == TaskState::Running);
     let own_tasks = running.filter(|task| specs.iter().any(|it| it.name == task.service.value));
     let occupied: BTreeSet<_> = own_tasks.filter_map(|it| it.node_index).collect();
-    let known: Vec<_> = specs.iter().map(|it| constraints(it)).collect();
+    let known_constraints: Vec<_> = specs.iter().map(|it| constraints(it)).collect();
 
     let mut ranked = Vec::new();
     for (choice, indexes) in nodes_by_choice {
         let ready: Vec<&Node> =
             indexes.iter().map(|it| &cluster.nodes[*it].value).filter(|it| it.is_ready()).collect();
-        let is_excluded = !known
+        // The other constraints of some service rule out all ready nodes that have this value.
+        let is_excluded = !known_constraints
             .iter()
-            .all(|all| ready.iter().any(|node| all.iter().all(|it| it.matches(&node.facts()))));
+            .all(|own| ready.iter().any(|node| own.iter().all(|it| it.matches(&node.facts()))));
         let is_hopeless = is_excluded || matches!(ready[..], [only] if is_too_small(only, specs));
+        // If the services already run, the real value probably selects their current nodes.
         let is_elsewhere = !indexes.iter().any(|it| occupied.contains(it));
-        // A label on a service with data is there to select one node. Other variables probably name other nodes.
+        // A label on a service with data is there to select one node, so fewer nodes rank higher. For other services,
+        // more nodes do.
         let breadth = if has_data { ready.len() } else { usize::MAX - ready.len() };
+        // Different variables probably name different nodes.
         let rivals = earlier.iter().filter(|it| it.choices[0] == choice).count();
         let size =
             ready.iter().map(|it| (it.memory_bytes.as_deref(), it.nano_cpus.as_deref())).max();
+        // The criteria are in order of importance, and lower is better. Among equals, the largest node wins.
         ranked.push((
             is_hopeless,
             (is_excluded, is_elsewhere, breadth, rivals, Reverse(size)),
@@ -181,9 +206,11 @@ fn choices(
     }
     ranked.sort();
 
+    // Drop the hopeless choices, but keep the best of them if there are no others.
     let promising = ranked.iter().take_while(|(is_hopeless, ..)| !is_hopeless).count();
     let choices: Vec<_> =
         ranked.into_iter().take(promising.max(1)).map(|(.., choice)| choice).collect();
+    // If no node has the label, no value can match, so any will do.
     if choices.is_empty() { vec![format!("{key} == {ANY_VALUE}")] } else { choices }
 }
 
@@ -195,7 +222,8 @@ fn value_of<'a>(key: &str, node: &'a Node) -> Option<&'a String> {
     }
 }
 
-/// Whether the services reserve more CPUs or memory than a node has.
+/// Whether the services together reserve more CPUs or memory than `node` has, if all their tasks run on it. A size that
+/// the inventory does not give counts as large enough.
 fn is_too_small(node: &Node, specs: &[&ServiceSpec]) -> bool {
     let mut cpus = 0;
     let mut memory = 0;
@@ -206,8 +234,10 @@ fn is_too_small(node: &Node, specs: &[&ServiceSpec]) -> bool {
             continue;
         };
         let tasks = match &spec.mode {
+            // The limit keeps the sums from overflowing.
             Mode::Replicated(it) => it.replicas.unwrap_or(1).min(u32::MAX.into()),
             Mode::Global(_) => 1,
+            // The tasks of a job free their room when they finish.
             Mode::ReplicatedJob(_) | Mode::GlobalJob(_) => 0,
         };
         cpus += i128::from(reserved.nano_cpus) * i128::from(tasks);

@@ -171,7 +171,8 @@ impl Runner<'_> {
         Policy { survive: survive.collect(), min_available: configured.min_available.clone() }
     }
 
-    /// Runs those of the `selected` rules that are needed and turned on.
+    /// Runs those of the `selected` rules that the command needs and the settings enable, and adds their findings to
+    /// `found`. `view` gives them the simulation of the swarm, if there is one.
     fn run(
         &self,
         selected: impl Iterator<Item = &'static Rule>,
@@ -181,7 +182,8 @@ impl Runner<'_> {
     ) {
         let Request { levels, disk, .. } = self.prepared.context.request;
         let mut input = self.prepared.for_rules(self.sources);
-        // A search of the history skips the files to save time, but must still judge each change as `diff` does.
+        // To save time, a search of the Git history prepares a stack without access to the files that it names. The
+        // rules about changes need those files to give the same result as in `swarm-plan diff`.
         if deployment.diff.is_some() {
             input.surroundings.files = Some(disk);
         }
@@ -219,18 +221,21 @@ impl Runner<'_> {
         }
     }
 
-    /// Compares the services that have no error with what runs.
+    /// Compares the services that have no error with what runs, so that a typo in one service does not hide what
+    /// happens to the others. Returns `None` if the running state is unknown.
     fn diff_of_rest(&self) -> Option<Diff<'_>> {
         let PreparedDeploy { stack, context, .. } = self.prepared;
         let mut diff = self.prepared.compare()?;
 
-        // A service that could not be read has not been removed from the file.
+        // `diff.left` lists the running objects that the files lack. A service that could not be read has not been
+        // removed from the file, so it does not belong there.
         let namespace = Namespace(context.request.stack_name);
         diff.left.retain(|left| {
             let key = namespace.strip(&left.name);
             stack.service(key).is_none() && !self.unparsed.might_mention(key)
         });
 
+        // The spec of a service with an error is unreliable, and so are its changes.
         for step in &mut diff.steps {
             step.changes.retain(|change| {
                 change.object != Object::Service
@@ -333,12 +338,15 @@ fn is_of_pending(finding: &Finding<Stated>) -> bool {
     rules::definition(finding.rule).capacity == CapacityRole::PendingTasks
 }
 
-/// Drops the findings about pending tasks that find a node once the deploy has replaced old tasks.
+/// Drops the findings about pending tasks that find a node once the deploy has replaced old tasks. One pass of the
+/// scheduler keeps the old tasks, so only the simulated update shows the room that they free.
 fn drop_passing_waits(
     in_swarm: &StackInSwarm,
     simulation: &Simulation,
     found: &mut CollectedFindings,
 ) {
+    // The plan is slow to compute. It changes nothing if no running tasks are known, or if no finding is about pending
+    // ones.
     if simulation.cluster().tasks.is_none() || !found.listed.iter().any(is_of_pending) {
         return;
     }

@@ -18,7 +18,11 @@ use crate::rules::framework::assumption::Assumption;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, Stated};
 
-/// Returns the spans of the `refusals` that involve a default, but that no other value would avoid.
+/// Returns the spans of the `refusals` that are in a value with a default, but that Docker would make whatever the
+/// variable is set to.
+///
+/// For example, `image: Example/web:${TAG:-latest}` is invalid for every tag. In contrast, `${OWNER:-Example}/web` is
+/// valid if the deploy sets `OWNER=example`.
 pub(super) fn unavoidable_refusals(
     refusals: &[&Problem],
     stack_assumptions: &StackAssumptions,
@@ -31,6 +35,7 @@ pub(super) fn unavoidable_refusals(
 
     let context = DeployContext { depth: PreparationDepth::Specs, ..*context };
     with_unknown_variables(&variables, sources, &context, |prepared, _| {
+        // A refusal is unavoidable if the same kind of fault is still found there while the variables are unknown.
         let remains = |own: &Problem| {
             let mut nearby = prepared.stack.problems.iter().filter(|it| overlap(it.span, own.span));
             nearby
@@ -92,6 +97,7 @@ pub(super) fn with_unknown_variables<T: Default>(
     inspect: impl FnOnce(&PreparedDeploy, &Sources) -> T,
 ) -> T {
     let known = context.request.environment;
+    // A variable is unknown if it is declared as given by the deploy, and has no value here.
     if variables.iter().all(|it| known.given().names.contains(it) && !known.contains_key(it)) {
         return T::default();
     }

@@ -8,10 +8,14 @@ use swarm_plan_core::stack::Stack;
 use crate::analysis::{DeployContext, PreparedDeploy};
 
 /// Returns the secret variables that the shell sets to an empty string, although they have a value in the real swarm.
+/// CI gives a job an empty string for a secret that it lacks, so the deploy would erase that value.
 pub(super) fn find(prepared: &PreparedDeploy) -> BTreeSet<String> {
     let PreparedDeploy { stack, context, .. } = prepared;
+    // The running values are collected during the search for secrets, which not every analysis makes.
     let Some(search) = &stack.context.secret_search else { return BTreeSet::new() };
     let running = &search.running_texts;
+    // No value is lost if the swarm does not differ from the files. Without the origins of the variables, nothing shows
+    // that an empty value comes from the shell.
     if running.is_empty() || context.variable_origins.is_none() {
         return BTreeSet::new();
     }
@@ -19,7 +23,8 @@ pub(super) fn find(prepared: &PreparedDeploy) -> BTreeSet<String> {
     let mut secrets = emptied_variables(stack, context);
     secrets.retain(|name| {
         let is_secret = secret::is_secret_name(name) || context.method.ci_secrets.contains(name);
-        // `DATABASE_URL` and the `WORD` of `--password ${WORD}` don't sound secret, but their running values have passwords.
+        // `DATABASE_URL` and the `WORD` of `--password ${WORD}` don't sound secret, but their running values have
+        // passwords.
         let has_password = |value: &str| {
             running.passwords().contains(value) || !secret::in_variable(name, value).is_empty()
         };

@@ -14,7 +14,9 @@ use crate::rules::framework::{curly_quotes, invisible};
 /// caused by the first ones.
 const MAX_SYNTAX_ERRORS: usize = 10;
 
-/// Lists only the first YAML errors of each file, and counts the rest.
+/// Lists only the first YAML errors of each file, and counts the rest. Later errors usually follow from the first ones.
+///
+/// A finding with `unlisted` set is not printed. It stands for that number of errors in a summary.
 pub(super) fn limit_syntax_errors(findings: &mut Vec<Finding<Stated>>, stack: &Stack) {
     findings.sort_by_key(|it| it.span);
     let mut counts: FxHashMap<(SourceId, &str), usize> = FxHashMap::default();
@@ -28,6 +30,7 @@ pub(super) fn limit_syntax_errors(findings: &mut Vec<Finding<Stated>>, stack: &S
         }
     }
 
+    // The parser has a limit of its own. One finding stands for the errors that it has omitted, and needs no message.
     for (first, count) in stack.files.iter().filter_map(|it| it.document.more_errors) {
         let mut more = Finding::new(rules::id::YAML_SYNTAX, Severity::Error, first, "");
         more.unlisted = Some(count);
@@ -61,18 +64,22 @@ pub(super) fn explain_merges(
 /// Points out invisible characters and curly quotes that make Docker refuse a stack or make an inventory invalid.
 pub(super) fn explain_invisible(findings: &mut [Finding], sources: &Sources) {
     for finding in findings {
-        if finding.unlisted.is_some()
-            || sources.get(finding.span.source).is_ascii()
-            || !is_about_spelling(finding)
-        {
+        // A finding beyond its rule's limit is only counted, so nobody would see the explanation.
+        if finding.unlisted.is_some() {
+            continue;
+        }
+        // Neither kind of character is in ASCII, and they only explain findings about how something is written.
+        if sources.get(finding.span.source).is_ascii() || !is_about_spelling(finding) {
             continue;
         }
 
         let cause = invisible::explain(finding, sources);
+        // Curly quotes are legal in a value, so they are only blamed for an error that has no other explanation.
         if cause.is_none() && finding.severity == Severity::Error {
-            curly_quotes::explain(finding, finding.rule == rules::id::YAML_SYNTAX, sources);
+            let is_of_syntax = finding.rule == rules::id::YAML_SYNTAX;
+            curly_quotes::explain(finding, is_of_syntax, sources);
         }
-        // The parser's guess, such as a missing space, is about text that looks right.
+        // Replace the parser's guess, such as a missing space. It would confuse, because the text looks right.
         if finding.rule == rules::id::YAML_SYNTAX
             && let Some(cause) = cause
         {
@@ -88,7 +95,8 @@ fn is_about_spelling(finding: &Finding) -> bool {
     })
 }
 
-/// Moves each finding that another one makes redundant into the `covered` findings of that one.
+/// Removes each finding that another one makes redundant, such as a general finding at the place of a more specific
+/// one. It is kept in the `covered` list of that other finding.
 pub(super) fn fold_covered(findings: &mut Vec<Finding>) {
     let coverers = coverers(findings);
     if coverers.iter().all(Option::is_none) {
@@ -97,7 +105,8 @@ pub(super) fn fold_covered(findings: &mut Vec<Finding>) {
 
     let mut all: Vec<_> = std::mem::take(findings).into_iter().map(Some).collect();
     for index in (0..all.len()).filter(|it| coverers[*it].is_some()) {
-        // The finding that covers it can be covered itself.
+        // The finding that covers it can be covered itself, so follow the chain to its end. `take` guards against a
+        // cycle.
         let chain = std::iter::successors(coverers[index], |it| coverers[*it]);
         let top = chain.take(all.len()).last().unwrap_or(index);
         if let (Some(covered), Some(coverer)) = (all[index].take(), &mut all[top]) {
@@ -107,19 +116,23 @@ pub(super) fn fold_covered(findings: &mut Vec<Finding>) {
     findings.extend(all.into_iter().flatten());
 }
 
-/// Returns the index of the finding that covers each finding. That is one of a more specific rule at the same span and
-/// with at least the same severity, or the first about the same subject if the rule reports each subject once.
+/// Returns, for each finding, the index of the one that *covers* it, which means that it makes it redundant.
+///
+/// That is a finding of a more specific rule at the same span, with at least the same severity. For a rule that reports
+/// each subject once, it can also be the first finding about the same subject.
 fn coverers(findings: &[Finding]) -> Vec<Option<usize>> {
-    let can_cover = |it: &Finding| rules::COVERED.iter().any(|(first, _)| *first == it.rule);
+    let can_cover = |it: &Finding| rules::COVERED.iter().any(|(specific, _)| *specific == it.rule);
     let candidates = findings.iter().enumerate().filter(|(_, it)| can_cover(it));
     let by_place: FxHashMap<_, _> = candidates.map(|(at, it)| ((it.rule, it.span), at)).collect();
 
     let mut by_subject = FxHashMap::default();
     let mut coverers = Vec::new();
     for (index, finding) in findings.iter().enumerate() {
-        let rules = rules::COVERED.iter().filter(|(_, second)| *second == finding.rule);
-        let mut others = rules.filter_map(|(first, _)| by_place.get(&(*first, finding.span)));
-        let mut coverer = others.find(|it| findings[**it].severity >= finding.severity).copied();
+        let rules = rules::COVERED.iter().filter(|(_, general)| *general == finding.rule);
+        let mut at_same_span =
+            rules.filter_map(|(specific, _)| by_place.get(&(*specific, finding.span)));
+        let mut coverer =
+            at_same_span.find(|it| findings[**it].severity >= finding.severity).copied();
 
         if rules::definition(finding.rule).grouping == Grouping::OncePerSubject {
             let first = *by_subject.entry((finding.rule, &finding.subjects)).or_insert(index);

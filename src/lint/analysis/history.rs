@@ -66,18 +66,21 @@ pub enum ImageSource {
     Unknown,
 }
 
-/// Finds the commits of the running services that the deploy in `diff` changes or lacks, and what it undoes in them.
+/// Looks up in Git which commit each running service was deployed from, if the deploy in `diff` changes that service or
+/// lacks it. Also returns the *reverts*: the earlier updates that the deploy undoes.
 pub(super) fn search(
     prepared: &PreparedDeploy,
     diff: &Diff,
     scope: JudgmentScope,
 ) -> (ServiceHistories, Reverts) {
+    // If the old state only comes from earlier stack files, there is no running service to trace.
     if !diff.running.is_real_swarm() {
         return Default::default();
     }
 
     let context = &prepared.context;
     let services = asked_services(prepared, diff, scope);
+    // The search needs the swarm and a repository, and is skipped if there is no service to look up.
     let asked = context.request.cluster.zip(context.history).filter(|_| !services.is_empty());
     let mut histories =
         asked.map_or_default(|(swarm, history)| history.running_commits(swarm, &services));
@@ -102,6 +105,8 @@ pub(super) fn added_beyond_head(histories: &ServiceHistories, diff: &Diff) -> Ve
     added.map(|(name, _)| name.clone()).collect()
 }
 
+/// Returns the running services whose commits have to be looked up in Git: those that the deploy in `diff` edits, and
+/// those that its files lack. The search is slow, so each entry says what is needed about it.
 fn asked_services<'d>(
     prepared: &PreparedDeploy,
     diff: &'d Diff,
@@ -115,6 +120,8 @@ fn asked_services<'d>(
         let edits_setting = changed_paths(&running.spec, new).iter().any(|it| it != IMAGE_PATH);
         Some(AskedService {
             name: &change.name,
+            // Only the image changes, and that neither undoes the last update nor overwrites a change that may have
+            // been made by hand.
             is_plain_release: revert.is_none()
                 && !edits_setting
                 && candidates(change, diff).is_empty(),
@@ -123,13 +130,15 @@ fn asked_services<'d>(
         })
     });
 
-    // The other rules only ask whether the deploy is a revert.
+    // A few rules, such as `manual-change-overwritten`, need the commit of every edited service. The others only ask
+    // whether the deploy is a revert.
     let levels = prepared.context.request.levels;
-    let is_reported = matches!(scope.rules, RulesToRun::All | RulesToRun::Plan)
+    let needs_all_commits = matches!(scope.rules, RulesToRun::All | RulesToRun::Plan)
         && rules::ABOUT_RUNNING_COMMIT.iter().any(|it| !levels.disables(it));
-    let edited = edited.filter(|it| is_reported || it.may_revert_commit || !it.restored.is_empty());
+    let edited =
+        edited.filter(|it| needs_all_commits || it.may_revert_commit || !it.restored.is_empty());
 
-    // A later commit can also have added a service, which the files of a stale job then lack.
+    // A later commit can also have added a service, which a CI job for an older commit then lacks.
     let sent: BTreeSet<&str> = diff.specs.services.values().map(|it| it.name.as_str()).collect();
     let lacking = diff.running.services_of(diff.name).filter(|(name, _)| !sent.contains(name));
     edited.chain(lacking.map(|(name, _)| AskedService::named(name))).collect()

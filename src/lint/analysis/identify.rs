@@ -120,8 +120,13 @@ fn mounted_file_hashes(stack: &Stack) -> BTreeMap<Span, u64> {
     hashes
 }
 
-/// Returns the paths of each bind mount, and of each config or secret that a service gets from a file.
+/// Returns hashes of the paths of each bind mount, and of each config or secret that a service gets from a file, by the
+/// spans at which a finding can point.
+///
+/// They let a finding stay the same one when a commit replaces the mount `./nginx.conf:/etc/nginx/nginx.conf` with a
+/// config of that file.
 fn mount_paths(stack: &Stack) -> BTreeMap<Span, MountPaths> {
+    // `step` adds a text to a hash, which starts at 0.
     let hash = |path: &str| step(0, path.trim_end_matches('/'));
     let directory =
         |path: &str| hash(path.rsplit_once('/').map_or(path, |(directory, _)| directory));
@@ -139,6 +144,7 @@ fn mount_paths(stack: &Stack) -> BTreeMap<Span, MountPaths> {
             let Some(&file) = files.get(text(used.source.as_ref())) else { continue };
             let source = file.value.as_str();
             let target = used.target.as_ref().map_or(source, |it| it.value.as_str());
+            // The bind mount may have been that of the whole directory.
             let hashes = [hash(source), hash(target), directory(source), directory(target)];
             paths.extend([used.place.span, file.span()].map(|it| (it, MountPaths::Object(hashes))));
         }
@@ -172,6 +178,10 @@ fn image_hashes(stack: &Stack) -> BTreeMap<&str, u64> {
     hashes.collect()
 }
 
+/// Returns the hashes by which a finding about `subject` is recognized in another commit.
+///
+/// `marked` describes the text that the finding points at. `mounted_file` and `mount` identify the config, secret or
+/// mount there, if any. `images` has a hash of each service's image.
 fn identity(
     subject: &FindingSubject,
     marked: MarkedText,
@@ -179,12 +189,15 @@ fn identity(
     mount: Option<MountPaths>,
     images: &BTreeMap<&str, u64>,
 ) -> FindingIdentity {
+    // The image keeps a finding from counting as moved to an unrelated service. A secret gets none, because it is the
+    // same leak wherever it is written.
     let image = match subject {
         FindingSubject::Key { service: Some(name), .. } if !marked.is_secret => {
             images.get(name.as_str()).copied()
         }
         _ => None,
     };
+    // These two stand in for a path of keys that has changed, so other kinds of subject don't get them.
     let (mounted_file, mount) = match subject {
         FindingSubject::Key { .. } => (mounted_file, mount),
         _ => (None, None),

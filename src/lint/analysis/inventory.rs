@@ -74,11 +74,13 @@ fn known_nodes(stack: &Stack, cluster: &Cluster) -> SwarmNodes {
     let eligible: Vec<_> = constrained
         .map(|it| (&it.name.value, rules::nodes_matching_constraints(it, cluster)))
         .collect();
+    // These services can run somewhere, but never on a manager.
     let on_workers = eligible.iter().filter(|(_, nodes)| {
         !nodes.is_empty() && nodes.iter().all(|it| it.role.value != Role::Manager)
     });
 
     SwarmNodes::Known {
+        // A machine that has joined again is listed twice, and its dead entry does not count.
         count: (0..cluster.nodes.len()).filter(|it| cluster.living_twin(*it).is_none()).count(),
         has_workers: cluster.nodes.iter().any(|it| it.role.value != Role::Manager),
         eligible: eligible.iter().map(|(name, nodes)| ((*name).clone(), nodes.len())).collect(),
@@ -105,13 +107,14 @@ pub fn keep_on_managers(stack: &Stack, specs: &mut Specs) {
     }
 }
 
-/// Returns the fewest nodes that can run the stacks, each of which comes with the signs of its repository.
+/// Makes up the smallest swarm that can run the stacks, for use when there is no inventory. Each stack comes with what
+/// its repository shows about the nodes, such as that there is a second one.
 pub fn assume<'a>(stacks: impl Iterator<Item = (&'a Stack, NodeSigns)> + Clone) -> AssumedNodes {
     let mut nodes =
         AssumedNodes::new(stacks.clone().any(|(stack, signs)| has_second_node(stack, signs)));
 
     let mut services: Vec<_> = stacks.flat_map(|(stack, _)| &stack.services).collect();
-    // The services that need a manager, and those with the most constraints, have the fewest choices.
+    // The services that need a manager, and those with the most constraints, have the fewest choices, so they go first.
     services.sort_by_cached_key(|it| Reverse((rules::needs_manager(it), it.constraints().len())));
 
     for it in services {
@@ -139,13 +142,15 @@ pub fn is_misspelled(kind: &Kind) -> bool {
     rules::near(key, known.iter().copied()).is_some()
 }
 
-/// Adds the note about the inventory file to the findings that rest on it.
+/// Adds a note to `findings` that names the inventory file on which they rest, and the command that updates it. For
+/// example, creating a missing secret in the swarm does not clear its finding while `nodes.yml` still lacks it.
 #[expect(clippy::disallowed_methods, reason = "paths are relative to where the user is")]
 pub(super) fn name_file<'a>(
     findings: impl Iterator<Item = &'a mut Finding<Stated>>,
     context: &DeployContext,
 ) {
     let Some(path) = context.inventory_path else { return };
+    // The note is for an inventory, not for the state of a real swarm or its snapshot.
     if context.running().is_some_and(DeployedState::is_real_swarm) {
         return;
     }
@@ -158,6 +163,8 @@ pub(super) fn name_file<'a>(
         let file = path.strip_prefix(here).unwrap_or(path).display().to_string();
         let command = SuggestedCommand::update_inventory(swarm, &file);
         let rule = rules::definition(finding.rule);
+        // Secrets, labels and services come and go, so the file is easily out of date about them. For other findings,
+        // the note needs `-v`.
         let is_shown_by_default = rules::id::MISSING_EXTERNAL_OBJECTS.contains(&finding.rule)
             || rule.has(RuleTag::NamesInventoryItem)
             || (lists_services && competes_with_services(rule));

@@ -65,8 +65,10 @@ pub struct PlanRequest {
 }
 
 impl JudgmentScope {
-    /// Whether the findings of a rule are needed.
+    /// Whether the command needs the findings of a rule. Skipping the other rules saves time.
     pub(super) fn includes(self, rule: &Rule) -> bool {
+        // The result of such a rule depends on what already runs: it is about room on the nodes, about a global service
+        // that loses its nodes, or about the difference between two states.
         let is_of_change = || {
             rule.depends_on_capacity()
                 || rule.has(RuleTag::CanStopGlobalService)
@@ -76,9 +78,13 @@ impl JudgmentScope {
             RulesToRun::All => true,
             RulesToRun::Plan if rule.concerns_plan() => true,
             RulesToRun::Plan if rule.has(RuleTag::CanKeepTasksFromStarting) => true,
+            // The status of a deploy depends on the rules whose findings stop the command or its tasks, and on what
+            // already runs.
             RulesToRun::Verdict | RulesToRun::Plan => {
                 rule.impact.stops() != FailureScope::Nothing || is_of_change()
             }
+            // Here the old files are only assumed to be what runs. Without a simulation of the tasks, only the rules
+            // that compare two states are of use.
             RulesToRun::AssumedChange if self.simulation.is_some() => is_of_change(),
             RulesToRun::AssumedChange => rule.check.subjects().intersects(Subjects::CHANGES),
         }
@@ -134,7 +140,7 @@ pub fn judge_all<'a, 's>(
     start(deploys, scope).into_iter().map(|it| it.finish(None)).collect()
 }
 
-/// Runs the rules that need only the files.
+/// Starts to judge each deploy, by running the rules that need only the files. Each `Trial` holds the findings so far.
 fn start<'a, 's>(
     deploys: impl IntoIterator<Item = (&'a PreparedDeploy<'a>, &'s Sources)>,
     scope: JudgmentScope,
@@ -147,6 +153,7 @@ fn start<'a, 's>(
     };
     let mut trials: Vec<_> = deploys.into_iter().map(trial).collect();
 
+    // Skip a rule if no deploy has the kind of input that it checks. `Subjects::and` is the union.
     let available = trials.iter().map(Trial::subjects).fold(Subjects::default(), Subjects::and);
     for rule in rules::checking(available).filter(|it| scope.includes(it)) {
         for trial in &mut trials {
@@ -417,7 +424,8 @@ impl<'a> Trial<'a, '_> {
     }
 }
 
-/// Names the real causes of syntax errors, and decides the level of each finding.
+/// Decides the severity of each finding, and rewords errors to name their real causes: a merge conflict, wrong
+/// indentation or an invisible character.
 fn explain_and_decide(
     mut findings: Vec<Finding<Stated>>,
     stack: &Stack,
@@ -431,6 +439,8 @@ fn explain_and_decide(
 
     let mut findings = decide_all(findings, sources, levels);
     explain_indentation(&mut findings, stack, sources);
+    // The rules whose errors can reveal wrong indentation run even if the settings disable them, because the step above
+    // needs their findings. Drop the findings of those disabled rules.
     findings
         .retain(|it| !reports_symptoms(it.rule) || !levels.disables(rules::definition(it.rule)));
     explain_invisible(&mut findings, sources);

@@ -12,7 +12,10 @@ use swarm_plan_core::stack::{Problem, Stack, StackProblemDetails};
 
 use crate::deploy_tools::template_blocks::conditional_ranges;
 
-/// Returns the problems of a partial stack that Docker refuses whatever the rest of the stack has.
+/// Returns the problems for which Docker refuses a stack whatever its unseen files contain. This is for a *partial*
+/// stack, of which we only have some files.
+///
+/// An override file can replace most values, but it cannot remove an invalid constraint or rename a service.
 pub(super) fn find<'s>(stack: &'s Stack, sources: &Sources) -> Vec<&'s Problem> {
     // With `!override` or `!reset`, Compose can replace anything. So can a program that gets the files first.
     let is_merged_by_docker = !stack.tool.is_merged && stack.unknown.steps.is_empty();
@@ -21,6 +24,7 @@ pub(super) fn find<'s>(stack: &'s Stack, sources: &Sources) -> Vec<&'s Problem> 
     }
 
     let mut blocks: FxHashMap<SourceId, Vec<Range<usize>>> = FxHashMap::default();
+    // Text in a block of a template, such as `{% if … %}`, may never reach Docker.
     let mut is_conditional = |span: Span| {
         let text = &sources.get(span.source).text;
         let ranges = blocks.entry(span.source).or_insert_with(|| conditional_ranges(text));
@@ -31,11 +35,13 @@ pub(super) fn find<'s>(stack: &'s Stack, sources: &Sources) -> Vec<&'s Problem> 
     let mut lasting: Vec<_> = stack.problems.iter().filter(|it| outlasts_merge(it)).collect();
     lasting.retain(|problem| {
         let service = problem.service.as_ref().and_then(|it| stack.service(it));
+        // The block can enclose the value, the alias that uses it, or the whole service.
         let mut places = [Some(problem.span), problem.via, service.map(|it| it.name.span())]
             .into_iter()
             .flatten();
         let written = sources.get(problem.span.source).text.get(problem.span.range());
-        // The loader reports a value with a known placeholder only if no replacement makes it valid.
+        // Text such as `__ZONE__` may be replaced before the deploy. That is no excuse if the loader knows the
+        // placeholder, because it then reports the value only if no replacement makes it valid.
         let may_be_replaced =
             !stack.is_unknown(problem.span) && written.is_none_or(resembles_placeholder);
         !may_be_replaced && !places.any(&mut is_conditional)

@@ -57,9 +57,9 @@ pub fn analyze_among(
 /// Like [`analyze_among`] for several independent stacks, which is faster than one by one.
 pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<Analysis> {
     let subjects: Vec<_> = subjects.into_iter().collect();
-    let lists: Vec<_> = subjects.iter().map(|it| it.neighbors).collect();
+    let neighbor_lists: Vec<_> = subjects.iter().map(|it| it.neighbors).collect();
     let environments: Vec<_> = subjects.iter().map(|it| it.request.environment).collect();
-    let neighborhoods: Vec<_> = lists.iter().map(|it| Neighborhood::of(it)).collect();
+    let neighborhoods: Vec<_> = neighbor_lists.iter().map(|it| Neighborhood::of(it)).collect();
 
     let deploy = |(Subject { sources, request, .. }, neighbors): (Subject<'a>, _)| {
         (sources, DeployContext::plain(request, neighbors))
@@ -68,12 +68,15 @@ pub fn analyze_all<'a>(subjects: impl IntoIterator<Item = Subject<'a>>) -> Vec<A
 
     let mut analyses: Vec<_> = checked.into_iter().map(Analysis::of).collect();
     for ((Analysis { stack, diagnostics, .. }, neighbors), environment) in
-        analyses.iter_mut().zip(lists).zip(environments)
+        analyses.iter_mut().zip(neighbor_lists).zip(environments)
     {
+        // Each finding carries the secrets of its stack, so that a report can mask them.
         let secrets = Arc::new(StackSecrets::of(stack, environment));
         for finding in diagnostics {
             finding.stage.secrets = Some(Arc::clone(&secrets));
         }
+        // Return the stack with the caller's list of neighbors. Clearing the cached neighborhood makes the stack derive
+        // it from that list when it is needed.
         stack.neighbors = Arc::clone(neighbors);
         stack.context.neighborhood.take();
     }

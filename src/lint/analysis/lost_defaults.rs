@@ -16,13 +16,16 @@ use crate::behavior::manual_change::{IMAGE_PATH, is_same_image, tag_of};
 use crate::behavior::revert::Reverts;
 use crate::rules::framework::change::LostImageVariable;
 
-/// Returns the variables that gave a running service its image, and that this deploy lacks.
+/// Returns the variables that gave a running service its image, and that this deploy lacks. With
+/// `image: app:${TAG:-latest}` and no `TAG`, the deploy would replace the running `app:1.4` with `app:latest`.
 pub(super) fn find(
     prepared: &PreparedDeploy,
     diff: &Diff,
     reverts: &Reverts,
     sources: &Sources,
 ) -> Vec<LostImageVariable> {
+    // Only the Git history shows whether the running tag came from a variable or from an earlier default, and only a
+    // real swarm has a running tag.
     let Some(history) = prepared.context.history else { return Vec::new() };
     if !diff.running.is_real_swarm() {
         return Vec::new();
@@ -33,6 +36,7 @@ pub(super) fn find(
     }
 
     let environment = prepared.context.request.environment;
+    // With `--strict` or in CI, this run is taken to have the variables of the deploy, so no later step sets them.
     let is_in_deploy_job = environment.unknown().is_strict || environment.contains_key("CI");
 
     let mut lost = Vec::new();
@@ -40,7 +44,9 @@ pub(super) fn find(
         let Some(key) = &change.key else { continue };
         let Some([running, new]) = replaced_release(change, diff) else { continue };
 
+        // The path of each use is `services`, the key of the service, and `image`.
         let mut uses: Vec<_> = with_defaults.iter().filter(|it| it.path[1] == *key).collect();
+        // Nothing is lost if the running image already has the default in that place.
         uses.retain(|it| !has_default_of(it, running, sources));
 
         let names: BTreeSet<String> = uses.iter().map(|it| it.name.clone()).collect();
@@ -48,9 +54,12 @@ pub(super) fn find(
             continue;
         }
         let is_certain = match history.source_of_image(key, running, &names) {
-            // The clone of an older commit can lack the one that has raised the default.
+            // No commit has the running image, so a variable supplied it. That is uncertain if the service is newer
+            // than the files, because the clone can lack the commit that has raised the default.
             ImageSource::Variable => !reverts.is_stale(key),
+            // The history cannot tell. A default that is not a later version suggests a lost variable.
             ImageSource::Unknown if !is_upgrade(running, new) => false,
+            // The default itself was edited, or probably was.
             ImageSource::Unknown | ImageSource::Commit => continue,
         };
         lost.extend(uses.into_iter().map(|it| LostImageVariable {

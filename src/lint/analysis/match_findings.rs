@@ -170,7 +170,11 @@ pub fn is_of_leaks(rule: &str) -> bool {
     rules::lookup(rule).is_some_and(|it| it.check.subjects() == Subjects::EXPOSURES)
 }
 
-fn entries(
+/// Returns one entry for each distinct identity of a finding, for matching it with the findings of another commit.
+///
+/// `home` is a number for its stack or file that is the same in both commits. `can_leave` says whether the finding
+/// counts as fixed or moved if the later commit has no match for it there.
+fn tally_entries(
     home: u64,
     finding: &Finding,
     identities: &[FindingIdentity],
@@ -205,11 +209,11 @@ impl<'a> FindingTally<'a> {
 
     /// Adds a finding. [`TallyEntry`] describes the other arguments.
     pub fn add(&mut self, home: u64, finding: &Finding, can_leave: bool) {
-        self.0.extend(entries(home, finding, &finding.stage.identities, can_leave));
+        self.0.extend(tally_entries(home, finding, &finding.stage.identities, can_leave));
         // No report has listed these, so none can say that they are gone.
         for covered in &finding.stage.covered {
             let identities = &covered.stage.identities;
-            self.0.extend(entries(home, covered, identities, false));
+            self.0.extend(tally_entries(home, covered, identities, false));
         }
     }
 
@@ -229,7 +233,7 @@ impl<'a> FindingTally<'a> {
             // A finding without an identity can match nothing.
             are_new.push(finding.stage.identities.is_empty());
             later.extend(
-                entries(home, finding, &finding.stage.identities, can_leave)
+                tally_entries(home, finding, &finding.stage.identities, can_leave)
                     .into_iter()
                     .map(|entry| (index, entry)),
             );

@@ -62,7 +62,10 @@ pub(super) fn join_port_ranges(findings: &mut Vec<Finding>) {
     }
 }
 
-/// Joins the findings about placeholders that a step might fill in into the first, and says how to declare them.
+/// Joins the findings about placeholders in env files into one, whose help says how to declare them.
+///
+/// A step of the deploy script, such as `sed` on a file that we cannot determine, might fill them all in. A note in
+/// each finding says so, and "if it does" in the help refers to that step.
 pub(super) fn join_unfilled_placeholders(findings: &mut Vec<Finding>) {
     let is_of_placeholder = |finding: &mut Finding| {
         finding.assumptions.iter().any(|it| matches!(it, Assumption::NotFilledBy(_)))
@@ -72,10 +75,11 @@ pub(super) fn join_unfilled_placeholders(findings: &mut Vec<Finding>) {
         return;
     }
 
-    // Services that share an env file repeat its findings.
+    // The worst finding stands for all. Among equals, prefer one that is printed to one that is only counted.
     others.sort_by_key(|it| {
         (Reverse((it.severity, it.stage.impact)), it.unlisted.is_some(), it.span)
     });
+    // Services that share an env file repeat its findings, so count places instead of findings.
     let places: BTreeSet<_> = others.iter().map(|it| it.span).collect();
     let mut first = others.remove(0);
     if places.len() > 1 {
@@ -92,7 +96,8 @@ pub(super) fn join_unfilled_placeholders(findings: &mut Vec<Finding>) {
     findings.push(first);
 }
 
-/// Joins the findings about the removal of a service into the worst of them.
+/// Joins the findings about the removal of one service into the worst of them, which lists the others as further
+/// effects. An `unlisted` finding is only counted and never printed, so it stays as it is.
 pub(super) fn join_removals(findings: &mut Vec<Finding>) {
     let mut groups: IndexMap<_, Vec<Finding>> = IndexMap::new();
     for it in findings.extract_if(.., |it| it.removed_service().is_some() && it.unlisted.is_none())
@@ -113,8 +118,10 @@ pub(super) fn join_removals(findings: &mut Vec<Finding>) {
     }
 }
 
-/// Lets each finding that `is_cause` accepts stand for the `routes` that it takes down, in place of the findings
-/// about those routes. `stack` is the name of their stack.
+/// Reports each Traefik route that a change takes down with the finding that causes it, instead of in a finding of its
+/// own. For example, the finding about a misspelled middleware then names the route that it disables.
+///
+/// `stack` is the name of the stack, and `is_cause` selects the findings that may count as a cause.
 pub fn join_routes(
     findings: &mut Vec<Finding>,
     stack: &str,
@@ -128,6 +135,8 @@ pub fn join_routes(
     }
 
     let causes = findings.iter_mut().filter(|it| is_cause(it));
+    // A finding with `outages` already names the routes that it takes down. `explain` marks the losses that a finding
+    // accounts for.
     for finding in causes.filter(|it| it.stage.outages.is_empty()) {
         finding.explain(stack, &mut losses);
     }

@@ -84,21 +84,24 @@ pub struct StatusFinding<'a> {
 }
 
 impl DeployAnalysis<'_> {
-    /// Returns the findings that affect the status, the worst first.
+    /// Returns the findings that keep the deploy from getting the status `Works`, the worst first.
     pub fn status_findings(&self) -> Vec<StatusFinding<'_>> {
+        // The *fate* of a service says whether the deploy leaves its tasks alone, starts some, or replaces them.
         let fates = self.fates();
-        let is_of_change = self.report.change.as_ref().is_some_and(|it| it.is_asked);
+        let asks_about_change = self.report.change.as_ref().is_some_and(|it| it.is_asked);
 
         let mut status_findings = Vec::new();
         for finding in &self.report.findings {
             let known_fate = finding.service.as_deref().and_then(|it| fates.get(it));
+            // If the diff does not tell, assume that tasks start, as in a first deploy.
             let fate = known_fate.copied().unwrap_or(Fate::Starts);
             let status_finding =
                 StatusFinding { finding, status: status_of_finding(finding, fate) };
 
-            // A change is judged by what it changes.
-            let is_aside = is_of_change && fate == Fate::Stays && status_finding.is_old_risk();
-            if status_finding.status > DeployStatus::Works && !is_aside {
+            // If the user asks about a change, an old risk in a service that it leaves alone does not count against it.
+            let is_unrelated =
+                asks_about_change && fate == Fate::Stays && status_finding.is_old_risk();
+            if status_finding.status > DeployStatus::Works && !is_unrelated {
                 status_findings.push(status_finding);
             }
         }
@@ -258,17 +261,23 @@ pub struct PlanBasis {
     pub is_certain: bool,
 }
 
-/// Returns the status of the plan of a swarm.
+/// Returns the status of the simulated deploys on one swarm. Statuses are ordered from `Works` to `Fails`, so `max`
+/// takes the worse of two.
 pub fn status_of_plan(plan: &Plan, basis: PlanBasis) -> DeployStatus {
-    let most = if basis.is_certain { DeployStatus::Fails } else { DeployStatus::Risk };
-    let status = status_of_problems(plan).min(most).max(basis.stacks);
+    // A simulated failure that rests on a guess, such as assumed nodes, is lowered to a risk. The stacks' own findings
+    // count in full.
+    let worst_allowed = if basis.is_certain { DeployStatus::Fails } else { DeployStatus::Risk };
+    let status = status_of_problems(plan).min(worst_allowed).max(basis.stacks);
 
+    // Even a plan without problems is a risk if an unknown value decides where or how many tasks run, if a node is
+    // down, or if a simulated failure moves a port in host mode to another node.
     let is_doubtful = basis.has_unknown
         || plan.cluster.down_nodes().next().is_some()
         || plan.first_moved_port().is_some();
     if is_doubtful {
         status.max(DeployStatus::Risk)
     } else if basis.lacks_node_sizes {
+        // Tasks reserve resources, and we cannot tell whether they fit.
         status.max(DeployStatus::Unknown)
     } else {
         status

@@ -14,7 +14,8 @@ use crate::rules::framework::identity::{FindingIdentity, MarkedText};
 use crate::rules::framework::rule::FailureScope;
 use crate::rules::framework::suppression;
 
-/// Gives the finding of a change to a script or a template its level. Returns `None` if the settings or a comment in
+/// Completes a finding that comes from no analysis of a stack, such as one about a change to a deploy script or a
+/// template: decides its severity, and gives it an identity. Returns `None` if the settings or an ignore comment in
 /// `sources` turn it off.
 pub fn finding_in_file(
     mut finding: Finding<Stated>,
@@ -25,12 +26,12 @@ pub fn finding_in_file(
         return None;
     }
 
+    // There is no service or key to recognize the finding by in another commit, so the name of the file serves.
     let subject = FindingSubject::named(&sources.get(finding.span.source).name);
-
     let identity = FindingIdentity::of(&subject, MarkedText::default());
     finding.subjects.push(subject);
     finding.origin = FindingOrigin::Change;
-    // The deploy does not get past a certain fault of its script.
+    // An error here is a certain fault, such as one in the deploy script, so the deploy stops at it.
     if finding.severity == Severity::Error {
         finding.stage.stops = Some(FailureScope::Deploy);
     }

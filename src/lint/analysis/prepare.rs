@@ -180,16 +180,22 @@ pub fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> Prepare
     }
 }
 
-/// Adds the secrets in the stack files and in the files that the deploy loads. Returns what else those files show.
+/// Finds the secrets that are written in the stack files and in the env files that the deploy loads, and stores them in
+/// `stack.exposures`.
+///
+/// Returns the other facts that rules need about those files, such as which are outside Git, and which have the markers
+/// of a merge conflict.
 fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &DeployContext) -> SecretSearch {
     let Request { environment, disk, .. } = context.request;
     let mut exposures = exposure::find(stack, sources, disk);
+    // A placeholder is no secret in use if each service overwrites it when it starts.
     exposures.retain(|it| !rules::is_overwritten_placeholder(it, stack, sources, disk));
     stack.exposures = exposures;
 
     let env_files = context.variable_origins.into_iter().flat_map(VariableOrigins::env_files);
     #[expect(clippy::disallowed_methods, reason = "these paths are as the user sees them")]
     let paths = env_files.filter_map(|it| std::path::absolute(it).ok());
+    // Search each file once, even if the deploy names it in several ways.
     let paths: BTreeSet<_> = paths.map(|it| normalize_path(&it)).collect();
     for path in &paths {
         let found = exposure::in_loaded_file(path, stack, environment, sources, disk);
@@ -205,7 +211,11 @@ fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &DeployContex
     }
 }
 
-/// Completes a `search` with what reports may show of the swarm, and of the values that Git doesn't have.
+/// Completes a `search` for secrets with the `PrivateText`, which decides what reports must mask: the values that come
+/// from outside Git, such as those of the shell.
+///
+/// If the deploy is compared with a real swarm, that also covers the running values, and the result gets the strings in
+/// which the swarm differs from the files.
 fn with_private_text(
     search: SecretSearch,
     stack: &Stack,
@@ -222,8 +232,9 @@ fn with_private_text(
     SecretSearch { private_text: Some(Arc::new(private)), running_texts, ..search }
 }
 
-/// Returns the files that are already outside Git, so that no help tells the user to keep them out of it.
+/// Returns the files for secrets that are already outside Git, so that no help tells the user to keep them out of it.
 fn files_outside_git(stack: &Stack, sources: &Sources, disk: &dyn Files) -> BTreeSet<String> {
+    // Such a help is given for an env file or a config that contains a secret, and for the empty file of a secret.
     let exposed = stack
         .exposures
         .iter()
@@ -237,6 +248,7 @@ fn files_outside_git(stack: &Stack, sources: &Sources, disk: &dyn Files) -> BTre
     files.retain(|file| {
         let path = Path::new(file);
         let is_elsewhere = path.is_absolute() && root.is_some_and(|it| !path.starts_with(it));
+        // Git still stores a file that it tracks, even if `.gitignore` matches it.
         (is_elsewhere || disk.is_ignored(path)) && !disk.is_tracked(path)
     });
     files
@@ -560,7 +572,7 @@ impl PreparedDeploy<'_> {
         Some(self.compare_with(self.context.running()?))
     }
 
-    /// Like [`Self::compare`], for any state.
+    /// Compares the deploy with the `running` state, which need not be that of its context.
     pub fn compare_with<'s>(&'s self, running: &'s DeployedState) -> Diff<'s> {
         let DeployContext { request, flags, .. } = self.context;
         let compared = diff::Request {
@@ -569,9 +581,12 @@ impl PreparedDeploy<'_> {
             specs: self.compared_specs(),
             running,
             prune: flags.prunes(),
+            // A cluster without nodes means that the nodes are unknown.
             cluster: request.cluster.filter(|it| !it.nodes.is_empty()),
         };
         let mut diff = diff::diff(&compared);
+        // `tags` counts the services that restart if their tag has moved in the registry. With
+        // `--resolve-image changed` or `never`, Docker does not look up an unchanged tag.
         if !flags.resolves_all_images() {
             diff.tags = 0;
         }

@@ -44,6 +44,8 @@ struct RefusedValues {
 }
 
 impl RefusedValues {
+    /// Records where Docker refuses values, and at which step of the deploy, so that the problems which only follow
+    /// from an earlier refusal can be dropped.
     fn of(problems: &[Problem]) -> Self {
         let mut refused = Self::default();
         for problem in problems {
@@ -51,6 +53,8 @@ impl RefusedValues {
             let first = refused.first_steps.entry(problem.span).or_insert(refusal.step);
             *first = refusal.step.min(*first);
 
+            // These two kinds also explain a syntax error at another span: in a string around a failed `${…}`, or in a
+            // part of a port or a duration that the schema rejects.
             if matches!(refusal.step, Step::File(_, FileStep::Interpolate)) {
                 refused.by_interpolation.insert(problem.span);
             }

@@ -16,7 +16,11 @@ use crate::rules::framework::suppression::Silenced;
 use crate::rules::shared::order::Dependencies;
 use crate::rules::shared::restores::DatabaseCallers;
 
-/// Records the restores of a deploy in its `facts`, and adapts the `findings` to them.
+/// Records in `facts` which databases need a *restore*, and adapts the `findings` to that. A database needs one if it
+/// will start without its data, as after a move to another volume, and its callers have to wait until then.
+///
+/// Also words the advice to release only some of the services. Both steps depend on all findings, so they run after the
+/// rules.
 pub(super) fn settle(
     findings: &mut Vec<Finding>,
     silenced: &[Silenced],
@@ -28,11 +32,15 @@ pub(super) fn settle(
     let stack = &prepared.stack;
     let dependencies = || Dependencies::of(stack, prepared.calls(sources).all());
 
+    // An ignore comment hides a finding, but the data still has to be restored.
     let all = findings.iter().chain(silenced.iter().map(|it| &it.finding));
     let restores = Restores::of(all, facts, diff, stack, dependencies);
+    // `make_mut` can copy the shared facts, so skip it if there is nothing to record.
     if !restores.pending.is_empty() || !restores.abandoned.is_empty() {
         Arc::make_mut(facts).restores = restores;
     }
+    // The script that `--script` writes has writers stopped for a restore, and starts them again when it is safe. That
+    // is no manual scaling to warn about.
     if prepared.context.method.release == ReleaseMode::StepsOfThisRun {
         rules::excuse_stopped_writers(
             findings,
@@ -41,7 +49,7 @@ pub(super) fn settle(
         );
     }
 
-    // A partial release is a plain deploy, which would run past the stop.
+    // Releasing only some services is a plain deploy, which would not wait for the restore.
     if facts.restores.pending.is_empty() {
         let label =
             prepared.context.variable_origins.and_then(VariableOrigins::label_of_environment);

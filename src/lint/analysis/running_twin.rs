@@ -8,20 +8,27 @@ use swarm_plan_core::swarm::spec::{ServiceSpec, Specs};
 use crate::analysis::prepare::DeployContext;
 use crate::analysis::removed_services::services_of;
 
-/// Returns the name of a running stack that has the same services, and that would hold their ports or their room.
+/// Returns the name of the running stack that is probably this one, if we have only guessed this one's name. If the
+/// directory suggests `shop` but the same services run as `shop-prod`, they would otherwise seem to conflict with
+/// themselves over ports and room.
 pub(super) fn find(stack: &Stack, specs: &Specs, context: &DeployContext) -> Option<String> {
+    // A name that the user gave, or that of an exported stack, is no guess.
     let cluster =
         context.request.cluster.filter(|_| stack.unknown.is_name_inferred && !context.is_export)?;
     let is_from_git = cluster.running.as_ref().is_some_and(|it| !it.is_real_swarm());
-    if is_from_git
-        || !specs.services.values().any(can_conflict)
-        || !services_of(context.request.stack_name, cluster).is_empty()
-    {
+    // A state that is derived from earlier files shows no real names. Without published ports or reservations, a wrong
+    // name causes no conflict.
+    if is_from_git || !specs.services.values().any(can_conflict) {
+        return None;
+    }
+    // The guess is taken to be right if a stack with that name runs.
+    if !services_of(context.request.stack_name, cluster).is_empty() {
         return None;
     }
 
     let running = cluster.services.iter().flatten();
     let running: BTreeMap<_, _> = running.map(|it| (it.name.value.as_str(), &it.spec)).collect();
+    // Docker names a service `STACK_KEY`, so each running service that ends in our first key gives a candidate.
     let ending = format!("_{}", specs.services.keys().next()?);
     let has_same_services = |name: &&str| {
         let has_service = |(key, spec): (&String, &ServiceSpec)| {
@@ -37,6 +44,7 @@ pub(super) fn find(stack: &Stack, specs: &Specs, context: &DeployContext) -> Opt
         .filter_map(|it| it.strip_suffix(&ending))
         .filter(has_same_services)
         .peekable();
+    // Only look at the other stacks of the repository if there is a candidate.
     twins.peek()?;
 
     // A running stack that the repository has under its own name is another one.

@@ -14,8 +14,10 @@ use crate::analysis::defaults::with_unknown_variables;
 use crate::analysis::history::RevisionHistory;
 use crate::analysis::{DeployContext, PreparationDepth, PreparedDeploy, Request, emptied_secrets};
 
-/// Finds the strings, such as commands and labels, in which the `running` swarm differs from the `specs` of a stack, and
-/// the variables that they came from. The commits that this reads make their text public in `private`.
+/// Finds the strings, such as commands and labels, in which the `running` swarm differs from the `specs` of a stack,
+/// and the variables that they came from. A report needs that to mask an old value that a secret variable has supplied.
+///
+/// The commits that this reads make their text public in `private`.
 pub(super) fn trace(
     specs: &Specs,
     stack: &Stack,
@@ -30,7 +32,9 @@ pub(super) fn trace(
         return texts;
     }
 
-    // An empty value, a known secret or a default leaves no trace of its variable in the specs. Finding its place takes another load.
+    // A variable is *traceless* if the specs don't show where it was: it is empty, it is a secret whose value we have,
+    // or its default was used. Finding its place takes another load of the stack with the variable unknown, so that is
+    // only done if the deploy certainly changes a text.
     let emptied = emptied_secrets::emptied_variables(stack, context);
     let mut traceless = BTreeSet::new();
     if texts.has_changed_text() {
@@ -39,12 +43,15 @@ pub(super) fn trace(
         let uses = stack.variables.iter().filter(is_traceless);
         traceless.extend(uses.filter(|it| may_be_shown(it)).map(|it| it.name.clone()));
     }
+    // An emptied variable also matters if only an entry of `environment` changes, which can lose a secret.
     if texts.has_changed_text() || texts.has_changed_variable() {
         traceless.extend(emptied.clone());
     }
     let today = texts_with_unknown(&traceless, sources, context);
     texts.set_files(today.unwrap_or_else(|| WrittenTexts::new(specs, unknown)), emptied);
 
+    // A short number in a running command can be a PIN. Without the whole history, nothing shows whether a secret
+    // variable has supplied it. An exported stack is exempt.
     if texts.has_command()
         && !context.history.is_some_and(RevisionHistory::is_complete)
         && !context.is_export

@@ -239,6 +239,8 @@ impl Simulation {
         self.schedule.get_or_init(schedule).borrow_dependent()
     }
 
+    /// Assigns the tasks of all stacks to nodes. Running tasks keep theirs, unless an update gets stuck: the result
+    /// then shows the swarm as the deploys leave it, with the tasks that stay pending.
     fn place<'a>(&self, input: &'a Input) -> Schedule<'a> {
         // One pass of the scheduler keeps the running tasks, so it misses an update that gets stuck.
         let is_stuck = self.simulates_running_tasks() && self.ending().has_stuck_update;
@@ -246,14 +248,17 @@ impl Simulation {
         let stacks = input.stacks();
         let options = input.options();
         let one_pass = stacks.schedule(input.search(), &input.cluster, options);
+        // Computing the final swarm is slow, and needless if the pending tasks are all in stacks that are not reported.
         if !is_stuck || self.only_other_stacks_wait(&one_pass) {
             return one_pass;
         }
 
+        // Schedule again, on the swarm as it is after all deploys.
         let end = input.end.get_or_init(|| self.result(&[]));
         let mut schedule = scheduler::schedule(&stacks.specs(), end, options);
 
-        // A cluster has one spec for each service, but the tasks of a stuck update have two.
+        // That swarm has one spec for each service, but the tasks of a stuck update have two. So where the simulated
+        // update lacks more tasks than the schedule, its result is taken.
         for (scheduled, planned) in schedule.services.iter_mut().zip(self.brief_plan().services) {
             if scheduled.name == planned.name && planned.missing() > scheduled.pending() {
                 scheduled.tasks = planned.tasks;
@@ -382,7 +387,10 @@ impl Simulation {
         self.input.plan(what_if, assumptions, watch)
     }
 
-    /// The whole plan with these times, which the stacks share. It may lack the updates that are not `wanted`.
+    /// Returns the plan of the whole swarm, which is cached so that all its stacks share one simulation. `assumptions`
+    /// are the durations that the files don't give, such as that of pulling an image.
+    ///
+    /// The result may lack the updates of the services that are not `wanted`, which saves copying them.
     pub(super) fn shared_plan(
         &self,
         assumptions: Assumptions,
@@ -395,7 +403,8 @@ impl Simulation {
             })
         };
 
-        // The cache keeps only the plan for the first times that were asked for.
+        // The cache for custom durations keeps only the plan for the first that were asked for. Others need a new
+        // simulation.
         let plan =
             cache.get_or_init(plan).with_dependent(|_, plan| plan.thaw_with_updates_of(wanted));
         if plan.assumptions == assumptions {
@@ -470,11 +479,15 @@ impl Input {
     }
 }
 
+/// Returns the services that the scheduler has to place for each stack, in the order of the deploys.
 fn deployed_stacks(parts: &[SimulatedStack]) -> DeployedStacks<'_> {
-    // If deploys add to one stack, the last one that has a service decides.
+    // If several deploys add to one stack, the last one that has a service decides its spec. So go backwards, and keep
+    // only the first service of each name.
     let mut names = FxHashSet::default();
     let stacks =
         parts.iter().rev().map(|SimulatedStack { member, includes_unknown_sizes, .. }| {
+            // An `uncertain` service has an unknown size, as with `replicas: ${COUNT}`. Some simulations leave it out,
+            // so that a guess cannot take room from others.
             let services = member
                 .specs
                 .services
@@ -505,9 +518,11 @@ fn joint_inventory(parts: &[SimulatedStack]) -> InventoryFacts {
     facts
 }
 
-/// Returns how many tasks stay pending in the best order of the services, and whether another order is worse.
+/// Measures how badly the stacks fit on the nodes, as a pair in which lower is better: the number of tasks that stay
+/// pending in the best order of the services, and whether another order is worse.
 fn shortage(parts: &[SimulatedStack], networks: &Specs, cluster: &Cluster) -> (usize, bool) {
     let stacks = deployed_stacks(parts);
+    // With too many tasks to simulate, no shortage is known.
     if plan::too_many_tasks(stacks.specs(), cluster).is_some() {
         return (0, false);
     }
@@ -538,7 +553,8 @@ fn joint_networks(parts: &[SimulatedStack]) -> Specs {
     all
 }
 
-/// Returns the requirements of all stacks, with the full names of their services.
+/// Combines the availability requirements of all stacks, which are the `survive` and `min-available` settings, with the
+/// full names of their services.
 fn joint_policy(parts: &[SimulatedStack], cluster: &Cluster) -> Policy {
     let mut policy = Policy::default();
     for SimulatedStack { member, .. } in parts {

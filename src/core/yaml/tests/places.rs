@@ -83,6 +83,7 @@ fn a_value_is_verbatim_if_it_appears_unchanged() {
 fn aliased_nodes_keep_their_span_and_record_the_alias() {
     let text = "a: &a {b: [c]}\nd: *a\ne:\n  <<: *a\nf:\n  <<: {g: h}\n";
     let document = read(text);
+    // Returns the text of a node, and the byte offset and the text of the alias or merge key that brings it there.
     let via = |path: &str| {
         let place = at(&document, path).place;
         let via = place.via.map(|it| (it.start(), &text[it.range()]));
@@ -93,6 +94,7 @@ fn aliased_nodes_keep_their_span_and_record_the_alias() {
     assert_eq!(via("d/b/0"), ("c", Some((18, "*a"))));
     assert_eq!(via("e/b"), ("[c]", Some((30, "*a"))));
     assert_eq!(via("f/g"), ("h", Some((38, "<<"))));
+    // The key `b` of `e` comes through the `*a` at byte 30, but is written in the anchor, at byte 7.
     let merged = &at(&document, "e").as_map().expect("a mapping").entries[0].key;
     assert_eq!(merged.via.map(Span::start), Some(30));
     assert_eq!(merged.span.start(), 7);

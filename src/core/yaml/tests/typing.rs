@@ -137,6 +137,7 @@ fn duplicate_keys_produce_dockers_error() {
     let text = "a: 1\n'a': 2\nb: {c: 1, c: 2}\na: 3\n";
     let document = read(text);
     assert_eq!(at(&document, "a").value, Int(1));
+    // Each pair is the line of a repeated key, and that of its first occurrence.
     let lines: Vec<_> = document.duplicates.iter().map(|it| it.lines).collect();
     assert_eq!(lines, [(2, 1), (3, 3), (4, 1)]);
     // Docker lists every pair, but does not look at nested mappings.
@@ -145,8 +146,11 @@ fn duplicate_keys_produce_dockers_error() {
   line 4: mapping key \"a\" already defined at line 1
   line 4: mapping key \"a\" already defined at line 2";
     assert_eq!(document.duplicates_sentence().map(AsRef::as_ref), Some(answer));
+    // We record a duplicate in an anchor once. Docker's message has a heading, and a line for the anchor and for each
+    // of its two aliases.
     let aliased = read("a: &a {b: 1, b: 2}\nc: [*a, *a]\n");
     assert_eq!(aliased.duplicates.len(), 1);
     assert_eq!(aliased.duplicates_sentence().map(|it| it.lines().count()), Some(4));
+    // Overriding a merged key is not a duplicate.
     assert_eq!(read("a: &a {b: 1}\nc: *a\nd: {<<: *a, b: 2}\n").duplicates.len(), 0);
 }

@@ -175,12 +175,17 @@ impl FixCandidate {
     }
 }
 
+/// Whether a `change` that a fix declares accounts for a difference between the YAML before and after the fix.
+///
+/// `change.span` is the key that is removed, the value that is replaced, or the mapping that gets the key
+/// `change.adds`.
 fn covers(change: &Change, kind: TreeDifferenceKind) -> bool {
     match kind {
         TreeDifferenceKind::Removed(key) => change.adds.is_none() && change.span == key,
         TreeDifferenceKind::Added(mapping, key) => {
             change.span == mapping && change.adds.as_deref() == Some(key)
         }
+        // A fix can declare only a part of the value that differs, such as one item that it removes from a list.
         TreeDifferenceKind::Changed(value) => {
             let part = change.span;
             let whole = value;
@@ -285,6 +290,7 @@ fn count_by_key(
     counts
 }
 
+/// Formats a path in a YAML tree for a message, as in `services.web.ports[0]`.
 fn format_path(path: &[TreePathStep]) -> String {
     let mut text = String::new();
     for step in path {

@@ -37,18 +37,25 @@ pub(super) fn merged(insertions: &[&str]) -> String {
 }
 
 impl<'a> Outline<'a> {
+    /// Adds the YAML lines that one fix inserts to this tree of lines. A line that is already there under the same
+    /// parents, such as a second `configs:`, is not repeated.
     fn add(&mut self, insertion: &'a str) {
         let mut parents: Vec<LineKey> = Vec::new();
         let mut follows_blank_line = false;
-        for line in insertion.lines().skip(usize::from(!insertion.ends_with('\n'))) {
+        // At the end of a file without a final line break, an insertion starts with one instead of ending with one.
+        // That is not a blank line.
+        let starts_with_break = !insertion.ends_with('\n');
+        for line in insertion.lines().skip(usize::from(starts_with_break)) {
             if line.trim().is_empty() {
                 follows_blank_line = true;
                 continue;
             }
 
+            // Close the blocks that this line is not in, and descend through the rest to its siblings.
             parents.retain(|(parent, _)| indentation(parent) < indentation(line));
             let siblings =
                 parents.iter().fold(&mut *self, |it, key| &mut it.0.entry(*key).or_default().below);
+            // Equal comments can belong to different entries, so each gets a number that keeps it apart.
             let key = (line, line.trim_start().starts_with('#').then_some(siblings.0.len()));
             siblings.0.entry(key).or_default().follows_blank_line |=
                 std::mem::take(&mut follows_blank_line);

@@ -46,7 +46,11 @@ pub(super) struct FailedBatch {
 }
 
 impl FailedBatch {
-    /// Divides a `batch` whose trial has at least one of these `objections`.
+    /// Decides what to do with a `batch` of fixes that failed verification when they were applied together: which to
+    /// refuse, and which to try again in smaller batches.
+    ///
+    /// Each of the `objections` is a reason for the failure, and can name the fixes that it suspects. There is at least
+    /// one.
     pub(super) fn new(mut batch: Vec<FixCandidate>, objections: &[Objection]) -> Self {
         if batch.len() == 1 {
             let reason = objections.first().map(|it| it.reason.clone());
@@ -55,6 +59,7 @@ impl FailedBatch {
 
         let suspected: BTreeSet<_> = objections.iter().flat_map(|it| &it.suspects).collect();
         let is_suspected = |fix: &FixCandidate| suspected.contains(&fix.at);
+        // Without a suspect, only bisecting can find the faulty fix.
         if !batch.iter().any(is_suspected) {
             let second_half = batch.split_off(batch.len() / 2);
             return Self::retrying([batch, second_half]);
@@ -67,7 +72,8 @@ impl FailedBatch {
         Self::among_suspects(batch, objections)
     }
 
-    /// Refuses each fix that is the only suspect of an objection, and divides the others.
+    /// Divides a failed `batch` in which every fix is suspected of causing one of the `objections`. A fix that is the
+    /// only suspect of an objection is refused. The others are tried again in two halves.
     fn among_suspects(batch: Vec<FixCandidate>, objections: &[Objection]) -> Self {
         let in_batch: BTreeSet<_> = batch.iter().map(|it| it.at).collect();
         let mut reasons = BTreeMap::new();

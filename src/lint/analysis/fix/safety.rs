@@ -29,6 +29,8 @@ pub struct DeployResult {
 }
 
 impl DeployResult {
+    /// Records what a deploy of `stack` sends to Docker, so that the results before and after a fix can be compared.
+    ///
     /// Each stack numbers its files itself, so `id_in_fixes` translates the IDs of `stack` to those of the fixes.
     pub fn new(
         stack: &Stack,
@@ -37,6 +39,8 @@ impl DeployResult {
     ) -> Self {
         let translate =
             |span: Span| Some(Span::new(id_in_fixes(span.source)?, span.start(), span.end()));
+        // A spec omits the replicas if `mode` is unknown, and the health check if `disable` is. An edit of them must
+        // still count as a change.
         let dependent_values = stack.services.iter().map(|service| {
             let replicas =
                 service.deploy.as_ref().and_then(|it| it.replicas.as_ref()).map(|it| it.value);
@@ -45,6 +49,8 @@ impl DeployResult {
             (service.name.value.clone(), (replicas, test.collect()))
         });
 
+        // `[]` in a path stands for a list item. The specs don't show what an item such as `env_file: ["${FILE}"]`
+        // brings with it, so its variable is compared instead.
         let in_lists = stack.variables.iter().filter(|it| it.path.iter().any(|key| key == "[]"));
 
         Self {

@@ -57,7 +57,8 @@ impl FixCandidate {
         self.findings.first().map_or("", |&(rule, _)| rule)
     }
 
-    /// Adds the finding with the index `at`, whose `fix` has the same edits.
+    /// Lets this fix also resolve the finding with the index `at`, whose own `fix` makes the same edits. The result may
+    /// change whatever either of them may change.
     fn join(&mut self, at: usize, finding: &Finding, fix: &Fix) {
         self.indexes.push(at);
         self.findings.push((finding.rule, finding.span));
@@ -66,6 +67,7 @@ impl FixCandidate {
             self.effect = Effect::Changed;
         }
 
+        // An empty set of services means that a fix is not limited to particular ones.
         let may_change_any = self.services.is_empty() || fix.services.is_empty();
         if may_change_any {
             self.services.clear();
@@ -203,7 +205,8 @@ impl ClaimedRanges {
     }
 }
 
-/// Returns the edits of the `chosen` fixes in source order, with one insertion for those that are merged.
+/// Returns the edits of the `chosen` fixes in source order. Lines that several fixes insert at one place are merged
+/// into one edit, so that a key such as `configs:` is not added twice.
 fn sorted_edits(chosen: &[FixCandidate]) -> Vec<Edit> {
     let mut edits = Vec::new();
     let mut insertions: BTreeMap<Span, Vec<&str>> = BTreeMap::new();

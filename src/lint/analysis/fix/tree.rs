@@ -57,7 +57,7 @@ struct Walk<'a> {
 impl<'a> Walk<'a> {
     fn node(&mut self, old: &'a Node, new: &'a Node) {
         match (&old.value, &new.value) {
-            (Value::Map(one), Value::Map(other)) => self.map(old, one, other),
+            (Value::Map(one), Value::Map(other)) => self.compare_maps(old, one, other),
             (Value::List(one), Value::List(other)) if one.len() == other.len() => {
                 for (at, (one, other)) in one.iter().zip(other).enumerate() {
                     self.inside(TreePathStep::Index(at), |it| it.node(one, other));
@@ -68,7 +68,9 @@ impl<'a> Walk<'a> {
         }
     }
 
-    fn map(&mut self, node: &'a Node, old: &'a Map, new: &'a Map) {
+    /// Records the keys that are removed from or added to a YAML mapping, and compares the values of the keys that
+    /// stay. `node` is the node of the `old` mapping, where an added key is located.
+    fn compare_maps(&mut self, node: &'a Node, old: &'a Map, new: &'a Map) {
         for (entry, other) in matched(old, new) {
             let step = TreePathStep::Key(&entry.key.text);
             match other {

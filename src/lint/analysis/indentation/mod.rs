@@ -183,14 +183,17 @@ impl<'a> Mistake<'a> {
         Self { file, correction, affected }
     }
 
-    /// Rewords the error that stands best for the mistake, and removes the other findings that follow from it.
+    /// Replaces the findings that follow from this mistake of indentation with one error that describes it. The error
+    /// that ranks best as a *symptom* of the mistake is reworded, and the others are removed.
     fn report(&self, findings: &mut Vec<Finding>) {
         let symptoms: Vec<_> = (findings.iter().enumerate())
+            // An `unlisted` finding is only counted, so it cannot carry the message.
             .filter(|(_, it)| it.unlisted.is_none() && self.causes(it))
             .filter_map(|(at, it)| Some((symptom_rank(it)?, it.span, at)))
             .collect();
         let Some(&(_, _, at)) = symptoms.iter().min() else { return };
         findings[at].set_cause(FindingCause::Indentation);
+        // A single error whose own fix is at least as good as ours keeps its wording.
         if symptoms.len() == 1 && self.is_explained_by(&findings[at]) {
             return;
         }
@@ -201,29 +204,37 @@ impl<'a> Mistake<'a> {
         findings.push(finding);
     }
 
-    /// Whether a finding might disappear with the correction.
+    /// Whether this mistake of indentation may be the cause of a finding, which might then disappear with the
+    /// correction.
     fn causes(&self, finding: &Finding) -> bool {
         let Self { file, correction, affected } = self;
         let group = rules::lookup(finding.rule).map(|it| it.group);
+        // The correction edits only this file, and a secret stays exposed however it is indented.
         if finding.span.source != file.source || group == Some(Group::Secrets) {
             return false;
         }
 
         let line = line_at(file.text, finding.span.start());
         if let Some(name) = file.names.iter().find(|it| it.span == finding.span) {
-            // An item that does not line up continues the name above it.
+            // The finding is about an undeclared name, such as that of a network. The correction can restore its
+            // declaration. It can also separate two list items that YAML has read as one name, because the second did
+            // not line up.
             let spans_lines = line_at(file.text, finding.span.end()) > line;
             name.is_declared_in(&correction.document.root)
                 || (spans_lines && affected.contains(&line))
         } else if symptom_rank(finding).is_some() {
-            // The fault can be in the value, which starts on the line after the key.
+            // Wrong indentation can cause this kind of error, so see whether the correction removes the fault behind
+            // it. That can be in the value, which starts on the line after the key.
             match file.faults.lines.range(line..=line + 1).next() {
+                // A correction always yields valid YAML.
                 _ if finding.rule == id::YAML_SYNTAX => true,
                 Some(fault) => !correction.faults.lines.contains(fault),
                 None => false,
             }
         } else {
-            // The lines can contain the only use of an object, or all services.
+            // Any other finding in the affected services is unreliable. So is a warning such as that about an unused
+            // network, or a finding that the stack is empty: the misplaced lines can contain the only use of an object,
+            // or all services.
             let is_about_use =
                 group == Some(Group::References) && finding.severity < Severity::Error;
             affected.contains(&line) || is_about_use || finding.rule == id::EMPTY_STACK
@@ -246,13 +257,18 @@ impl<'a> Mistake<'a> {
         !regains_children && !shift.is_one_level_deeper(rows)
     }
 
+    /// Turns a finding that follows from this mistake of indentation into the error about the mistake itself, with the
+    /// correction as its fix.
     fn reword(&self, finding: &mut Finding) {
         let Self { file, correction, .. } = self;
         let shift = correction.shift;
+        // If the lines line up, the message can name keys, as in "`replicas` is next to `deploy`, not under it".
+        // Otherwise it counts spaces.
         let is_aligned = file.alignment.first_misfit.is_none();
         let in_keys = shift.describe_in_keys(&file.rows).filter(|_| is_aligned);
         let (message, help) = in_keys.unwrap_or_else(|| shift.describe_in_spaces(&file.rows));
 
+        // Point at the key of the first line that moves, or at the dash of a list item.
         let row = &file.rows[shift.first];
         let start = self.line_start(row.line) + row.indent;
         let word = file.lines[row.line].split_whitespace().next().unwrap_or_default();

@@ -20,23 +20,30 @@ pub(super) struct Row<'t> {
 }
 
 impl<'t> Row<'t> {
-    /// Reads a line without its indentation. Also returns whether it starts a block scalar.
+    /// Reads a line of YAML as a key, a list item, or both, as in `- target: 80`. Returns `None` for any other line.
+    ///
+    /// `content` is the line without its indentation. The flag in the result says whether it starts a block scalar, as
+    /// `command: |` does.
     fn parse(line: usize, indent: usize, content: &'t str) -> Option<(Self, bool)> {
+        // Drop a trailing comment.
         let text = content.split(" #").next().unwrap_or(content).trim_end();
         let item = text.strip_prefix("- ").or((text == "-").then_some("")).map(str::trim_start);
         let rest = item.unwrap_or(text);
         let entry = rest.split_once(": ").or_else(|| Some((rest.strip_suffix(':')?, "")));
+        // Text such as `echo a: b` or `{a: b}` is taken for a value, despite its colon.
         let entry = entry.filter(|(key, _)| !key.contains(' ') && !key.starts_with(['[', '{']));
         if item.is_none() && entry.is_none() {
             return None;
         }
 
         let mut words = entry.map_or(rest, |(_, value)| value).split_whitespace();
+        // An anchor or a tag is not a value: a block can still follow `web: &base`.
         let value = words.find(|it| !it.starts_with(['&', '!']));
         let row = Self {
             line,
             last_line: line,
             indent,
+            // A dash that is alone on its line counts as wide as `- `.
             dash: item.map_or(0, |it| (text.len() - it.len()).max("- ".len())),
             key: entry.map(|(key, _)| key),
             is_open: value.is_none(),

@@ -43,6 +43,10 @@ pub(super) struct Reindentation {
 }
 
 impl<'a> SuspectFile<'a> {
+    /// Prepares a stack file for the search for wrong indentation. Returns `None` if it is indented with tabs, or is
+    /// too large to be parsed again for each trial.
+    ///
+    /// `names` are the networks, volumes, secrets and configs that the stack uses without declaring them.
     pub(super) fn new(
         source: SourceId,
         text: &'a str,
@@ -52,6 +56,7 @@ impl<'a> SuspectFile<'a> {
         if text.len() > MAX_SIZE {
             return None;
         }
+        // A byte order mark is not a part of the first line.
         let lines: Vec<_> = text.trim_start_matches('\u{feff}').split_inclusive('\n').collect();
         let rows = outline::rows(&lines)?;
         let alignment = Alignment::of(&rows);

@@ -21,7 +21,11 @@ pub(super) struct Shift {
 }
 
 impl Shift {
-    /// Returns the shifts near the row `at` after which all rows line up. The most likely is first.
+    /// Returns the ways to correct the indentation near the row with the index `at`, the most likely first.
+    ///
+    /// A *row* is a key or a list item, and a *shift* moves the rows from `first` to `last` so that the first is
+    /// indented by `width` spaces. Only shifts after which all rows line up are returned. `before` describes the
+    /// unshifted file.
     pub(super) fn near(rows: &[Row], at: usize, before: &Alignment) -> Vec<Self> {
         let mut ranked = Vec::new();
         for first in suspects(rows, at) {
@@ -29,9 +33,11 @@ impl Shift {
                 for last in ends(rows, first, before.step) {
                     let shift = Self { first, last, width };
                     let after = Alignment::of(&shift.moved_rows(rows));
+                    // If the rows already line up, a shift must not add blocks with an unusual indentation.
                     let is_tidy = before.first_misfit.is_some()
                         || after.irregular_blocks <= before.irregular_blocks;
                     if after.first_misfit.is_none() && is_tidy {
+                        // Prefer the most regular result, then the fewest moved rows, then the shortest move.
                         let distance = width.abs_diff(rows[first].indent);
                         ranked.push(((after.irregular_blocks, last - first, distance), shift));
                     }

@@ -53,8 +53,11 @@ pub(super) fn locate(
     }
 }
 
-/// Follows `path` from the `node` of a service as far as its file has it. Returns the number of segments
-/// found, and the place of the last one.
+/// Follows a `path` such as `["deploy", "replicas"]` from the `node` of a service in one stack file, as far as that
+/// file has it. Returns the number of segments found, and the place of the last one.
+///
+/// The path refers to the merged service in `view`, whose lists can have another order. So a list item is found by its
+/// merged value, or by `item`, which is its location if the loader has recorded one.
 fn descend(
     mut node: &Node,
     path: &[String],
@@ -67,6 +70,7 @@ fn descend(
         merged = merged.and_then(|parent| member(parent, segment));
         let Some((key, child)) = child_as_written(node, segment, merged, item) else { break };
 
+        // A finding points at a scalar itself, but at the key of a list, a mapping or an empty value.
         let is_scalar = !matches!(child.value, Value::List(_) | Value::Map(_) | Value::Null);
         let value = if is_scalar { child.place } else { key };
         deepest = Some((depth, Located { key, value }));

@@ -244,15 +244,19 @@ pub fn check(
     found.into_vec()
 }
 
-/// Returns each service that Docker accepts, with the part of it that policies can know.
+/// Returns each service that Docker accepts, with its *view*: the JSON that a team's policies validate, without the
+/// unknown and confidential values.
 fn accepted_views<'a>(
     stack: &'a Stack,
     sources: &Sources,
     environment: &Environment,
 ) -> Vec<(&'a Named<Service>, PolicyView)> {
+    // Policies see a service in the normalized form that `docker stack config` prints.
     let document = yaml::parse(SourceId::default(), &stack::show(stack));
     let mut configs = document.root.get("services").map_or_default(to_json);
 
+    // A refused value is absent from that form, and a policy would report it as missing. A refusal that is only due to
+    // an unset variable does not count, because the view marks that value as unknown.
     let problems = stack.problems.iter().chain(&stack.incomplete);
     let refusals = problems.filter(|it| it.refusal.is_some() && !it.lacks_variable);
     let refused: rustc_hash::FxHashSet<_> =

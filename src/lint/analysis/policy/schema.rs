@@ -119,16 +119,18 @@ pub(super) struct PolicySchema {
 }
 
 impl PolicySchema {
-    /// Checks the keywords and the size of a schema. The validator checks the values of the keywords.
+    /// Checks that a policy's JSON Schema has only known keywords, and is small enough to evaluate. The validator
+    /// checks the values of the keywords later.
     pub(super) fn new(root: Json) -> Result<Self, UnusableSchema> {
+        // The *parts* are the schema and all its subschemas, each with its JSON pointer.
         let mut parts = Vec::new();
         collect(&root, String::new(), &mut parts)?;
 
-        let count = |(_, part): &(String, &Json)| {
+        let count_patterns = |(_, part): &(String, &Json)| {
             usize::from(part.get("pattern").is_some())
                 + part["patternProperties"].as_object().map_or(0, serde_json::Map::len)
         };
-        if parts.iter().map(count).sum::<usize>() > MAX_PATTERNS {
+        if parts.iter().map(count_patterns).sum::<usize>() > MAX_PATTERNS {
             return Err(UnusableSchema::too_large(format!(
                 "has more than {MAX_PATTERNS} patterns"
             )));
@@ -225,7 +227,8 @@ pub(super) fn segment(key: &str) -> String {
     format!("/{}", key.replace('~', "~0").replace('/', "~1"))
 }
 
-/// Adds a part and all parts below it to `parts`, each with its JSON pointer.
+/// Adds the schema `part` and all its subschemas to `parts`, each with its JSON pointer, such as `/properties/image`.
+/// Fails if there are too many.
 fn collect<'s>(
     part: &'s Json,
     pointer: String,
@@ -244,8 +247,11 @@ fn collect<'s>(
     Ok(())
 }
 
+/// Rejects a subschema that has a keyword which its `draft` of JSON Schema does not know. A validator ignores such a
+/// keyword, so a typo like `requird` would silently turn off a check. `pointer` is the location of `part`.
 fn check_keywords(part: &Json, pointer: &str, draft: Draft) -> Result<(), UnusableSchema> {
     let mut keywords = part.as_object().into_iter().flatten().map(|(it, _)| it.as_str());
+    // `is_test` exempts annotations such as `title` and `x-owner`, which are not meant to check anything.
     let Some(keyword) = keywords.find(|it| is_test(it) && !draft.is_known_keyword(it)) else {
         return Ok(());
     };
@@ -285,13 +291,17 @@ struct PartIndex<'a> {
 }
 
 impl<'a> PartIndex<'a> {
+    /// Indexes the subschemas in `parts`, each given with its JSON pointer, by the names that a `$ref` can use for
+    /// them: pointers, IDs and anchors.
     fn new(parts: &'a [(String, &Json)]) -> Self {
         let mut index = Self::default();
         for (pointer, part) in parts {
             index.pointers.insert(pointer.as_str());
 
+            // Older drafts write `id` for `$id`, and declare an anchor as its fragment, as in `#name`.
             let id = part["$id"].as_str().or(part["id"].as_str()).unwrap_or_default();
             let (id, anchor) = id.split_once('#').map_or((id, None), |(id, it)| (id, Some(it)));
+            // The pointer in a reference starts at the root, or at a subschema that has an ID.
             let is_root = pointer.is_empty();
             if is_root || !id.is_empty() {
                 index.resources.push((pointer.as_str(), id));
@@ -305,7 +315,8 @@ impl<'a> PartIndex<'a> {
         index
     }
 
-    /// Returns the pointers of the parts that a reference such as `#name` or `#/$defs/name` can mean.
+    /// Returns the JSON pointers of the subschemas that a reference such as `#name` or `#/$defs/name` can mean. The
+    /// result can have too many, because base URIs are not resolved.
     fn resolve(&self, reference: &str) -> Vec<String> {
         let (uri, fragment) = reference.split_once('#').unwrap_or((reference, ""));
         let is_anchor = !fragment.is_empty() && !fragment.starts_with('/');
@@ -314,6 +325,8 @@ impl<'a> PartIndex<'a> {
         }
 
         let fragment = percent_encoding::percent_decode_str(fragment).decode_utf8_lossy();
+        // Try the fragment from each subschema at which a pointer can start. A URI may be relative, so only its last
+        // segment is compared with the ID.
         self.resources
             .iter()
             .filter(|(_, id)| uri.is_empty() || file_name(id) == file_name(uri))

@@ -101,8 +101,11 @@ struct Survey<'a> {
 }
 
 impl Survey<'_> {
-    /// Applies the `part` of the schema at the evaluation `path` to the `value` at a JSON `pointer`, and
-    /// records its doubts. Returns whether the result can depend on an unknown value.
+    /// Walks one subschema, `part`, of a policy over a `value` of a service. It charges the work to the budget, and
+    /// records in `doubts` the keywords whose results depend on a *gap*: an unknown value, such as
+    /// `replicas: ${COUNT}`. Returns whether the result of `part` can depend on one.
+    ///
+    /// `path` is the place of `part` in the schema, and `pointer` that of `value` in the service.
     fn part(
         &mut self,
         part: &Json,
@@ -112,6 +115,8 @@ impl Survey<'_> {
     ) -> Result<bool, TooMuchWork> {
         self.enter_part()?;
 
+        // For `unevaluatedProperties` or `unevaluatedItems`, the validator applies the other keywords a second time,
+        // which costs as much again.
         let has_unevaluated = UNEVALUATED.iter().any(|it| part.get(it).is_some());
         let passes = if has_unevaluated { 2 } else { 1 };
 
@@ -119,6 +124,7 @@ impl Survey<'_> {
         for _ in 0..passes {
             depends_on_gap |= self.apply_keywords(part, path, value, pointer)?;
         }
+        // Which members count as evaluated depends on the results of those other keywords.
         if depends_on_gap && has_unevaluated {
             self.doubts.add(pointer, path, UNEVALUATED);
         }
@@ -134,7 +140,9 @@ impl Survey<'_> {
         Ok(())
     }
 
-    /// Applies each keyword of `part` once. The arguments and the result are those of [`Self::part`].
+    /// Applies each keyword of the subschema `part` once, except for annotations such as `title`. Records in `doubts`
+    /// those that depend on a *gap*, which is an unknown value of the service, and returns whether any result does. The
+    /// arguments are those of [`Self::part`].
     fn apply_keywords(
         &mut self,
         part: &Json,
@@ -154,30 +162,41 @@ impl Survey<'_> {
             }
             if self.apply_subschemas(part, keyword, &format!("{path}/{keyword}"), value, pointer)? {
                 depends_on_gap = true;
+                // An unknown result below `anyOf` or `if`, for example, leaves further keywords undecided.
                 self.doubts.add(pointer, path, decided_by_subschemas_of(keyword));
             }
         }
         Ok(depends_on_gap)
     }
 
-    /// Whether a keyword itself, and not a schema below it, reads something that is unknown.
+    /// Whether a JSON Schema keyword itself, and not a subschema below it, reads something that is unknown. `value` is
+    /// the part of the service at the JSON pointer `at`.
+    ///
+    /// The *gap* of a value says what is unknown: all of it, the tag of an image, or further members of a list or
+    /// mapping.
     fn tests_gap(&self, keyword: &str, argument: &Json, value: &Json, at: &str) -> bool {
-        let is_in_place = REFERENCES.contains(&keyword)
+        // These keywords only pass the value on to their subschemas.
+        let only_delegates = REFERENCES.contains(&keyword)
             || matches!(keyword, "allOf" | "anyOf" | "else" | "if" | "not" | "oneOf" | "then");
 
         match (self.view.gap(at), keyword) {
-            _ if is_in_place => false,
+            _ if only_delegates => false,
+            // A pattern such as `^registry.example.com/` matches or fails whatever the tag is.
             (Some(UnknownValuePart::Tag), "pattern") => {
                 !argument.as_str().is_some_and(ends_before_tag)
             }
+            // A value that is partly known has a known type.
             (Some(UnknownValuePart::Tag | UnknownValuePart::Members), "type") => false,
+            // A name that seems to be missing may be among the unknown members.
             (Some(UnknownValuePart::Members), "required") => {
                 let mut names = argument.as_array().into_iter().flatten().filter_map(Json::as_str);
                 names.any(|it| value.get(it).is_none())
             }
-            // The known members can violate these whatever the others are.
+            // Keywords such as `properties` and `items` test each member alone, so the known members can violate them
+            // whatever the others are.
             (Some(UnknownValuePart::Members), _) if is_for_members(keyword) => false,
             (Some(_), _) => true,
+            // These keywords compare whole values, so a gap deeper inside matters too.
             (None, _) => {
                 matches!(keyword, "const" | "enum" | "uniqueItems") && self.view.has_gap_below(at)
             }
@@ -264,12 +283,16 @@ fn is_for_entries(keyword: &str) -> bool {
     )
 }
 
-/// Returns the keys and members of `value` to which a schema of a keyword can apply. `rest` is the JSON
-/// pointer of that schema from the keyword.
+/// Returns the members of `value`, with their keys or indexes, to which one subschema of a `keyword` such as
+/// `properties` or `items` can apply. It may return too many: the patterns of `patternProperties` are not matched.
+///
+/// `part` is the schema that has the keyword. `rest` is the JSON pointer from the keyword to the subschema, such as
+/// `/image` for `properties`.
 fn members<'v>(part: &Json, keyword: &str, rest: &str, value: &'v Json) -> Vec<(String, &'v Json)> {
     match value {
         Json::Object(_) if keyword == "properties" => Vec::from_iter(member_at(value, rest)),
         Json::Object(entries) if is_for_entries(keyword) => {
+            // `additionalProperties` skips the keys that `properties` names.
             let is_listed = |key: &str| {
                 keyword == "additionalProperties" && part["properties"].get(key).is_some()
             };
@@ -279,6 +302,7 @@ fn members<'v>(part: &Json, keyword: &str, rest: &str, value: &'v Json) -> Vec<(
                 .map(|(key, it)| (key.clone(), it))
                 .collect()
         }
+        // A keyword for mappings does not apply to a list.
         Json::Array(_) if is_for_entries(keyword) => Vec::new(),
         // The schema is one of a list, as in `prefixItems`, and applies to the item with its index.
         Json::Array(_) if !rest.is_empty() => Vec::from_iter(member_at(value, rest)),
@@ -295,7 +319,11 @@ fn member_at<'v>(value: &'v Json, pointer: &str) -> Option<(String, &'v Json)> {
     Some((key, value.pointer(pointer)?))
 }
 
-/// Returns the steps for applying one keyword, without the schemas below it.
+/// Estimates the work of applying one JSON Schema keyword to `value`, without its subschemas, so that a costly policy
+/// can be stopped.
+///
+/// The unit is a step, which is one simple test. The divisors are rough weights: matching 1024 bytes of text counts as
+/// a step, and so does copying or comparing 16 values.
 fn cost(keyword: &str, argument: &Json, value: &Json) -> usize {
     let length =
         |it: &Json| it.as_array().map(Vec::len).or(it.as_object().map(serde_json::Map::len));
@@ -307,11 +335,12 @@ fn cost(keyword: &str, argument: &Json, value: &Json) -> usize {
         ("patternProperties", Json::Object(all)) => {
             all.keys().map(|it| pattern_cost(it)).sum::<usize>() * length(value).unwrap_or(1)
         }
-        // A violation of these holds a copy of the value or of the schema.
+        // A violation of these, or of `not`, holds a copy of the value or of the schema.
         ("anyOf" | "oneOf" | "uniqueItems", _) => {
             1 + size(value) * length(argument).unwrap_or(1) / 16
         }
         ("not", _) => 1 + size(argument) / 16,
+        // Each listed name can be a violation of its own.
         ("dependencies" | "dependentRequired" | "required", _) => size(argument),
         _ => 1 + length(argument).unwrap_or(0) / 16,
     }

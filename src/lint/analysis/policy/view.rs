@@ -102,8 +102,10 @@ impl PolicyVisibility<'_> {
         Some(view)
     }
 
-    /// Returns the gaps in the definitions of a service, by path. Skips the keys that
-    /// [`Self::hide_variables`] and [`Self::hide_items`] handle.
+    /// Returns the *gaps* of a service by path: its unknown and confidential values, such as `replicas: ${COUNT}`,
+    /// which a policy must not judge. `written` has its definition in each stack file.
+    ///
+    /// Skips the keys that [`Self::hide_variables`] and [`Self::hide_items`] handle.
     fn find_gaps(&self, written: &[&Node]) -> BTreeMap<Vec<String>, UnknownValuePart> {
         let mut finder = GapFinder {
             knowledge: self,
@@ -164,8 +166,12 @@ impl PolicyVisibility<'_> {
         has_gap || is_secret_from_shell() || is_secret_from_env_file()
     }
 
-    /// Removes the items with a gap from a list whose short syntax Docker expands. One string can become
-    /// several items, and its value decides their order.
+    /// Removes the unknown and confidential items from the list `key`, such as `ports`, in the JSON `view` that a
+    /// policy validates, and marks that list as incomplete.
+    ///
+    /// Such an item cannot be blanked in place: Docker can expand `"${PORTS}:80"` to several items, and its value
+    /// decides their order. `places` has the location of each item of the view's list, and `written` the service's
+    /// definition in each stack file.
     fn hide_items(
         &self,
         key: &'static str,
@@ -175,6 +181,7 @@ impl PolicyVisibility<'_> {
     ) {
         let items = written.iter().filter_map(|it| it.get(key)?.as_list()).flatten();
         let hidden: Vec<_> = items.filter(|it| self.has_gap(it)).map(Node::span).collect();
+        // An expanded item is located within the text that it comes from.
         let is_known = |place: &ValueLocation| {
             let at = place.span;
             !hidden.iter().any(|it| it.source == at.source && it.range().contains(&at.start()))
@@ -237,7 +244,8 @@ impl GapFinder<'_, '_> {
         self.path.pop();
     }
 
-    /// Visits a list of `NAME=value`, which Docker turns into a mapping. One unknown name hides all of it.
+    /// Finds the *gaps*, which are the unknown or confidential values, in a list such as `labels: [tier=${TIER}]`.
+    /// Docker turns the list into a mapping, so each gap is recorded under its name.
     fn visit_assignments(&mut self, items: &[Node]) {
         let mut has_unknown_name = false;
         for item in items {
@@ -249,6 +257,7 @@ impl GapFinder<'_, '_> {
             }
         }
 
+        // An item such as `${NAME}=web` could set any key, so the whole mapping is unknown.
         if has_unknown_name {
             self.gaps.insert(self.path.clone(), UnknownValuePart::Value);
         }

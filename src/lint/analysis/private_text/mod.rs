@@ -28,7 +28,10 @@ use crate::analysis::{DeployContext, PreparedDeploy, running_values};
 use crate::behavior::calls::ServiceCalls;
 use crate::masking::mask::{Mask, stream};
 
-/// Returns what the reports of a `stack` may show of the values that Git doesn't have, if it has such values.
+/// Collects the text that the reports of a `stack` must mask if no real swarm is read: the values from env files that
+/// Git ignores, and the values of the shell that look like generated keys. Returns `None` if there are none.
+///
+/// Also hides those keys in the output that belongs to no single stack.
 pub(super) fn find_in_files(
     stack: &Stack,
     sources: &Sources,
@@ -46,8 +49,10 @@ pub(super) fn find_in_files(
     Some(private)
 }
 
-/// Returns what the reports of a `stack` may show of the `running` swarm and of the deploy's variables, and the strings in
-/// which that swarm differs from the files.
+/// Collects what the reports of a `stack` may show of the `running` swarm and of the deploy's variables. Free text,
+/// such as the value of a label, is private unless it is known to be public, as it is if Git has it.
+///
+/// Also returns the strings in which the swarm differs from the files.
 pub(super) fn find_on_swarm(
     stack: &Stack,
     specs: &Specs,
@@ -57,9 +62,10 @@ pub(super) fn find_on_swarm(
 ) -> (PrivateText, RunningTexts) {
     let origin = if context.is_export { TextOrigin::Swarm } else { TextOrigin::SwarmAndFiles };
     let mut private = PrivateText::new(origin, Arc::clone(&running.pieces));
-    // An exported file only repeats the swarm, and proves nothing.
+    // A file that was exported from the swarm only repeats it, so its text does not count as public.
     if !context.is_export {
-        // Beside a swarm, all free text needs a proof anyway, and the shell's names are those that run.
+        // The generated values of the shell need not be withheld here. In free text they are private anyway, and the
+        // names that contain them are those that the swarm runs.
         let inputs =
             PrivateInputs { generated: Vec::new(), ..PrivateInputs::of(stack, sources, context) };
         add_repository_text(&mut private, &inputs, stack, sources, context);
@@ -74,6 +80,8 @@ pub(super) fn find_on_swarm(
     } else if let Some(withheld) =
         context.variable_origins.and_then(VariableOrigins::withheld_by_repository)
     {
+        // An export still hides the values of the repository's ignored env files, apart from the names, images and
+        // hosts that run.
         private.withheld = withheld.clone();
         release::show_running_names(&mut private.withheld, running);
     }
@@ -86,9 +94,11 @@ pub(super) fn find_on_swarm(
 }
 
 impl PreparedDeploy<'_> {
-    /// Returns what a report of the resolved specs may show, or `None` if Git has all their text. Unlike a finding,
-    /// it shows not even the plain words of the shell.
-    /// `old_files` are the other side of a comparison.
+    /// Returns what a report that prints the resolved specs may show, or `None` if Git has all their text. It is
+    /// stricter than what applies to findings: even a plain word such as `south` is masked if only the shell supplies
+    /// it.
+    ///
+    /// `old_files` are the other side of a comparison, whose text may be shown too.
     pub fn private_text(
         &self,
         sources: &Sources,
@@ -99,6 +109,8 @@ impl PreparedDeploy<'_> {
         let uses_shell = context.variable_origins.is_some_and(|origins| {
             used_variables(stack).into_iter().any(|it| origins.is_from_shell(it))
         });
+        // What was collected for the findings is enough if the shell supplies nothing, or if it was collected for a
+        // real swarm.
         if !uses_shell || known.is_some_and(|it| it.origin() != TextOrigin::Files) {
             return known.cloned();
         }
@@ -165,7 +177,8 @@ fn add_repository_text(
     }
 }
 
-/// Adds the values in the `env_file` of each service, which are public only if Git stores that file.
+/// Tells `private` whether reports may show the values that services get from an `env_file`. They are public only if
+/// Git stores that file.
 fn add_env_files(
     private: &mut PrivateText,
     stack: &Stack,
@@ -174,6 +187,7 @@ fn add_env_files(
 ) {
     let Some(origins) = context.variable_origins else { return };
     let entries = stack.services.iter().flat_map(|it| &it.environment);
+    // A bare name in an env file takes its value from the shell, so the file says nothing about it.
     let of_files = entries.filter(|it| it.env_file.is_some() && !it.from_shell);
 
     let mut is_stored = BTreeMap::new();
@@ -187,18 +201,21 @@ fn add_env_files(
     }
 }
 
-/// Masks the private text in the findings of a deploy to a real swarm.
+/// Masks the text that is not known to be public, such as a running value that no commit has, in the findings of a
+/// deploy to a real swarm.
 pub(super) fn hide_in_findings(
     report: &mut DeployFindings,
     prepared: &PreparedDeploy,
     sources: &Sources,
 ) {
     let Some(private) = prepared.stack.context.private_text() else { return };
+    // The origin `Files` means that no real swarm was read. `--show-secrets` turns masking off.
     if private.origin() == TextOrigin::Files || stream::shows_secrets() {
         return;
     }
 
-    // A secret that is partly masked would no longer be recognized, so this mask has all secrets of the stack.
+    // A secret that is partly masked could not be recognized later, so this mask also has all secrets of the stack. It
+    // is only built if a text quotes something private.
     let mask = LazyCell::new(|| {
         let hidden = hidden::hidden(sources, &prepared.stack, prepared.context.request.environment);
         Mask::new([(sources, &hidden)].into_iter(), &VOCABULARY)
@@ -219,6 +236,7 @@ pub fn hide_in_plan(plan: &mut Plan, stack: &str, private: Option<&Arc<PrivateTe
         Mask::new([(&Sources::default(), &hidden)].into_iter(), &VOCABULARY)
     });
     let failing = plan.services.iter_mut().filter(|it| it.down.is_some());
+    // A plan also lists the services of other stacks, which `private` knows nothing about.
     let own = failing.filter(|it| belongs_to_stack(&it.spec.labels, stack));
     for error in own.filter_map(|it| it.down.as_mut()?.error.as_mut()) {
         *error = mask.redact(error);

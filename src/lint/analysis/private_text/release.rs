@@ -20,7 +20,10 @@ use crate::masking::mask::stream;
 /// The fewest bytes of a piece that is recognized inside a longer one.
 const SHORTEST_CONTAINED: usize = 4;
 
-/// Makes the images and the served hosts of a deploy and of its `running` services public, as far as that is safe.
+/// Lets reports show the images and the served hosts of a deploy and of its `running` services, even if they come from
+/// an env file that Git ignores. A reviewer has to see that `app:${TAG}` goes from `1.4` to `1.5`.
+///
+/// Names are split into *pieces*, and each piece is only made public in `withheld` if that is safe.
 pub(super) fn show_names(
     withheld: &mut WithheldText,
     inputs: &PrivateInputs,
@@ -30,13 +33,15 @@ pub(super) fn show_names(
     context: &DeployContext,
 ) {
     let Some(origins) = context.variable_origins.filter(|_| context.shows_release) else { return };
+    // Without ignored env files, there is nothing to exempt.
     if origins.ignored_values().is_empty() && inputs.files.is_empty() {
         return;
     }
 
+    // `suppliers` knows the pieces of all ignored values, and which of them an image or a host may show.
     let mut suppliers = NameSuppliers::of(inputs, stack, running, sources, context);
     suppliers.all.extend(origins.ignored_values().values().flat_map(|it| telling_pieces(it)));
-    // Such an entry is a host by its own name, wherever the file is used.
+    // An entry such as `VIRTUAL_HOST=shop.example.com` in an ignored `env_file` is known to be a host by its name.
     for entry in stack.services.iter().flat_map(|it| &it.environment) {
         let Some(value) =
             entry.value.as_ref().filter(|it| inputs.files.contains(&it.span().source))
@@ -44,6 +49,7 @@ pub(super) fn show_names(
             continue;
         };
         let hosts = served_hosts(&entry.name.value, &value.value);
+        // A host that looks generated can work like a key, so it stays hidden.
         if !hosts.is_empty() && !hosts.iter().any(|it| looks_generated(it)) {
             withheld.remove_ignored_entry(&entry.name.value);
             suppliers
@@ -52,6 +58,7 @@ pub(super) fn show_names(
         }
     }
 
+    // Check the names in the new specs, in the running ones, and in those that a rollback would restore.
     let own = running.services_of(context.request.stack_name).map(|(_, it)| it);
     let versions = own.flat_map(|it| it.previous.iter().chain([&it.spec]));
     let names = specs.services.values().chain(versions).flat_map(names_in);
@@ -86,6 +93,11 @@ struct NameSuppliers<'a> {
 }
 
 impl<'a> NameSuppliers<'a> {
+    /// Decides for each variable in an image or a host, such as `TAG` in `app:${TAG}`, whether reports may show its
+    /// value although it comes from an env file that Git ignores.
+    ///
+    /// They may if the value is the variable's own, its name does not sound secret, and the running services already
+    /// have the variable or its value there.
     fn of(
         inputs: &'a PrivateInputs,
         stack: &Stack,
@@ -95,6 +107,7 @@ impl<'a> NameSuppliers<'a> {
     ) -> Self {
         let mut suppliers = Self::default();
         for (variable, services) in running_users(stack, running, sources, context) {
+            // Variables from other sources need no exemption.
             let Some(ignored) = inputs.ignored.iter().find(|it| it.name == variable.name) else {
                 continue;
             };
@@ -102,7 +115,8 @@ impl<'a> NameSuppliers<'a> {
             let own_value =
                 context.variable_origins.and_then(|it| it.ignored_values().get(&variable.name));
             let is_own = own_value.is_some_and(|it| it.trim() == ignored.value.trim());
-            // Otherwise a pull request could have any private value printed, by making it a tag.
+            // The value must already run in such a name, or the last deploy must have had the variable there. Otherwise
+            // a pull request could have any private value printed, by making it a tag.
             let is_established = || {
                 let is_readable = !pieces::of(&ignored.value).any(looks_generated);
                 (is_readable && runs_already(&ignored.value, variable.kind, &services, running))
@@ -144,7 +158,8 @@ fn places_in(piece: &str, part: &str) -> impl Iterator<Item = Range<usize>> {
     })
 }
 
-/// Returns each variable in an image or a host, with the names of the `running` services that have it there.
+/// Returns each variable that the stack files use in an image or a host, with the full names of the services that use
+/// it there and are already `running`. The list is empty if only new services use it.
 fn running_users(
     stack: &Stack,
     running: &DeployedState,

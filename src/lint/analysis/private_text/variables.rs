@@ -31,7 +31,10 @@ pub(super) struct PrivateInputs {
 }
 
 impl PrivateInputs {
+    /// Finds the inputs of a stack that reports must not show because of their source: the env files that Git ignores,
+    /// the variables that come from them, and the variables of the shell whose values look like generated keys.
     pub(super) fn of(stack: &Stack, sources: &Sources, context: &DeployContext) -> Self {
+        // Without the origins of the variables, no source is known.
         let Some(origins) = context.variable_origins else { return Self::default() };
         let environment = context.request.environment;
 
@@ -46,6 +49,8 @@ impl PrivateInputs {
             }
         }
 
+        // Besides the services' env files, a finding can quote one of the deploy's own, if that has a line which the
+        // deploy misreads.
         let misread = stack.tool.misread_lines.iter().map(|it| it.span.source);
         let mut files: BTreeSet<_> = stack.env_files.iter().copied().chain(misread).collect();
         files.retain(|it| origins.is_ignored(&sources.get(*it).name));
@@ -60,7 +65,8 @@ impl PrivateInputs {
         self.ignored.is_empty() && self.generated.is_empty() && self.files.is_empty()
     }
 
-    /// Returns what is withheld because of these inputs.
+    /// Returns the text that reports must hide even inside a name, because it comes from these private inputs: env
+    /// files that Git ignores, and values of the shell that look like keys.
     pub(super) fn withheld(
         &self,
         stack: &Stack,
@@ -71,6 +77,7 @@ impl PrivateInputs {
         if self.is_empty() {
             return withheld;
         }
+        // The result also records the text that readers have anyway, which is exempt.
         self.add_public_text(&mut withheld, stack, sources, context);
         self.add_files(&mut withheld, stack, sources);
 
@@ -78,6 +85,8 @@ impl PrivateInputs {
         self.add_images(&mut withheld, stack);
         self.generated.iter().for_each(|it| withheld.add_shell_value(&it.value));
 
+        // A private value can become a part of a longer word, as `blue` does in `app-${COLOR}`. Record the strings that
+        // use these variables, so that such words are hidden too.
         let environment = context.request.environment;
         let variables = self.ignored.iter().chain(&self.generated);
         let places: BTreeSet<Span> = variables.flat_map(|it| it.places.iter().copied()).collect();
@@ -90,7 +99,9 @@ impl PrivateInputs {
         withheld
     }
 
-    /// Adds the files that Git has, and the names of objects, which Docker lists to everyone.
+    /// Tells `withheld` which text needs no hiding, even if a private value has the same words: the stack files, the
+    /// env files that Git does not ignore, the names of objects, which Docker lists to everyone, and the paths that
+    /// reports show.
     fn add_public_text(
         &self,
         withheld: &mut WithheldText,
@@ -140,14 +151,16 @@ impl PrivateInputs {
     }
 }
 
-/// Hides the generated values of the shell in the text that belongs to no single stack, such as a plan. An image stays
-/// readable, even if another stack has its tag in a label.
+/// Hides the values of the shell that look like generated keys in the output that belongs to no single stack, such as a
+/// plan. An image stays readable, even if another stack has its tag in a label.
 pub(super) fn hide_in_streams(inputs: &PrivateInputs, stack: &Stack, context: &DeployContext) {
     let Some(origins) = context.variable_origins else { return };
     for piece in inputs.generated.iter().flat_map(|it| generated_pieces(&it.value)) {
         stream::add_generated_piece(piece);
     }
 
+    // A tag from the shell often is the hash of a commit, which only looks like a key. Exempt it, unless an env file
+    // that Git ignores supplies the variable or contains the same text.
     let in_images =
         stack.variables.iter().filter(|it| is_in_image(it) && origins.is_from_shell(&it.name));
     let shown = in_images.filter(|used| inputs.ignored.iter().all(|it| it.name != used.name));

@@ -66,10 +66,11 @@ impl InboundRoutes {
     /// Knows nothing beyond the specs.
     pub const NONE: &Self = &Self(BTreeMap::new());
 
-    /// Finds the ways to the services of a deploy.
+    /// Finds out how requests reach each service of a deploy: through nginx, Traefik or published ports. That decides
+    /// which requests fail while the service is updated.
     pub fn new(prepared: &PreparedDeploy, sources: &Sources) -> Self {
         let stack = &prepared.stack;
-        let mut holders = address_holders(prepared, sources);
+        let mut resolving_proxies = address_holders(prepared, sources);
         let unreachable = unreachable_for_traefik(stack);
 
         let running_proxies = running_proxies(prepared);
@@ -77,13 +78,15 @@ impl InboundRoutes {
         let mut entrances = BTreeMap::new();
         for service in &stack.services {
             let Some(spec) = prepared.specs.services.get(&service.name.value) else { continue };
-            let way = match holders.remove(&spec.name) {
+            let way = match resolving_proxies.remove(&spec.name) {
+                // This nginx looks up the addresses of the tasks only when it starts.
                 Some(proxy) => RequestPath::ResolvedOnce(proxy),
+                // The service has Traefik's labels, but a fault keeps Traefik from sending it requests.
                 None if unreachable.contains(service.name.value.as_str()) => through_ports(spec),
                 None => through_routing_table(service, spec, stack, running_proxies.serving(spec))
                     .unwrap_or_else(|| through_ports(spec)),
             };
-            let has_health_check = is_checked(service, stack);
+            let has_health_check = runs_health_check(service, stack);
             entrances.insert(spec.name.clone(), Entrance { way, has_health_check });
         }
         Self(entrances)
@@ -147,8 +150,8 @@ fn unreachable_for_traefik(stack: &Stack) -> BTreeSet<&str> {
     dropped.map(|it| it.service.as_str()).chain(rules::cut_off_from_traefik(stack)).collect()
 }
 
-/// Returns the way through Traefik, if the stack's routing table has the service. `running` is the proxy that
-/// serves it in a real swarm.
+/// Returns how requests reach a service through Traefik, or `None` if Traefik does not route to it. `running` says how
+/// often the Traefik that serves it in a real swarm polls for tasks.
 fn through_routing_table(
     service: &Named<Service>,
     spec: &ServiceSpec,
@@ -156,12 +159,14 @@ fn through_routing_table(
     running: Option<&Polling>,
 ) -> Option<RequestPath> {
     let view = traefik::traefik_routing_table(stack).view_of(&service.name)?;
+    // Requests reach Traefik itself through its ports, even if it has labels, as for its dashboard.
     if traefik::is_traefik(service) {
         return None;
     }
 
     let labels = &view.entry(&service.name)?.labels;
-    // The deploy updates a proxy of its own stack, so the files say how that will poll.
+    // The deploy updates a proxy of its own stack, so the files say how that will poll. `stack` is only set for a proxy
+    // in another stack.
     let is_own_proxy = view.visible_proxy.as_ref().is_some_and(|it| it.stack.is_none());
     let polling = running
         .filter(|_| !is_own_proxy)
@@ -170,7 +175,9 @@ fn through_routing_table(
     through_traefik(labels, spec, polling)
 }
 
-fn is_checked(service: &Named<Service>, stack: &Stack) -> Option<bool> {
+/// Whether the tasks of a service have a health check, from the stack file or from the image. Returns `None` if that
+/// depends on an unknown variable, or on an image that we know nothing about.
+fn runs_health_check(service: &Named<Service>, stack: &Stack) -> Option<bool> {
     let disables = service.disables_healthcheck();
     if disables.is_unknown() {
         return None;
@@ -179,6 +186,7 @@ fn is_checked(service: &Named<Service>, stack: &Stack) -> Option<bool> {
         return Some(true);
     }
 
+    // Both `disable: true` and `test: ["NONE"]` also turn off the check of the image.
     let mut tests = service.healthcheck.iter().filter_map(|it| it.test.first());
     let is_disabled = disables.is(|it| *it) || tests.any(|it| it.value == "NONE");
     let image_has_none = || match stack.images.config(service) {

@@ -34,20 +34,27 @@ struct Life {
 }
 
 impl Entrance {
-    /// Returns the outage during an update that finishes, or `None` if it does not end with the update.
+    /// Returns how long requests to a service fail during an `update` that finishes, in milliseconds. Returns `None` if
+    /// the outage does not end with the update.
     pub fn outage(&self, update: &Update, assumptions: Assumptions) -> Option<Outage> {
+        // Without a health check, a new task gets requests while its program is still starting.
         let unready = if self.has_health_check == Some(false) { assumptions.start } else { 0 };
         match self.way {
-            // Other services lose the last task when Swarm withdraws its address, which is before it has stopped.
+            // No way from the outside is known, so only other services call it. They lose the last task when Swarm
+            // withdraws its address, which is before it has stopped.
             RequestPath::None if update.course.min_running == 0 => {
                 Some(sweep(&lives(update, unready, 0), |at| at))
             }
             RequestPath::None => Some(Outage::default()),
+            // The proxy keeps the addresses of the old tasks until it restarts.
             RequestPath::ResolvedOnce(_) => None,
-            // The new task needs another node.
+            // The old task still holds the port, so the new one needs another node, and the port moves for good.
             RequestPath::HostPort if update.start_first => None,
             RequestPath::HostPort => Some(of_host_ports(update)),
+            // The virtual IP follows each change at once, so it never uses a task that is closing.
             RequestPath::VirtualAddress => Some(sweep(&lives(update, unready, 0), |at| at)),
+            // Traefik only notices a change at its next poll, and can use an old task until then. A period of 0 would
+            // divide by zero.
             RequestPath::Traefik { refresh, .. } => {
                 let lives = lives(update, unready, CLOSING.min(assumptions.stop));
                 Some(with_polling(&lives, refresh.max(1)))
@@ -68,42 +75,56 @@ fn of_host_ports(update: &Update) -> Outage {
     Outage { all, ..sweep(&lives, |at| at) }
 }
 
-/// Returns the lives of the old and new tasks. A new one is listed `unready` before it answers, and an old one stops
-/// answering `closing` before its exit.
+/// Returns for each old and new task of an update when Swarm lists it for requests, and when its program answers them.
+/// Times are in milliseconds.
+///
+/// A new task is listed for the time `unready` before it answers, and an old one stops answering at the time `closing`
+/// before its exit.
 fn lives(update: &Update, unready: u64, closing: u64) -> Vec<Life> {
-    let first = |what: Happens| -> BTreeMap<_, _> {
+    // The time of the first such event in each slot, or on each node. In reverse order, it overwrites the later ones.
+    let first_times = |what: Happens| -> BTreeMap<_, _> {
         update.steps.iter().rev().filter(|it| it.what == what).map(|it| (it.place, it.at)).collect()
     };
-    let stops = first(Happens::Stops);
-    let stopped = first(Happens::Stopped);
+    let told_to_stop = first_times(Happens::Stops);
+    let exited = first_times(Happens::Stopped);
 
     let runs =
         update.tracks.iter().flat_map(|track| track.runs.iter().map(|it| (track.place, *it)));
-    // All times are shifted, so that a proxy can read the tasks before the first event.
+    // Each event is moved 1 ms later, so that the time 0 stands for the state before the update.
     let life = |(place, (start, _, is_new)): (_, (u64, u64, bool))| {
         if !is_new {
-            let end = stopped.get(&place).map_or(NEVER, |it| it.saturating_sub(closing) + 1);
-            return Life { listed: 0..stops.get(&place).map_or(end, |it| it + 1), answers: 0..end };
+            let end = exited.get(&place).map_or(NEVER, |it| it.saturating_sub(closing) + 1);
+            return Life {
+                listed: 0..told_to_stop.get(&place).map_or(end, |it| it + 1),
+                answers: 0..end,
+            };
         }
 
-        // With `start-first`, the old task stops as soon as the new one is listed.
+        // The timeline counts a task as running from `start`, when it is ready, so it is listed `unready` earlier. With
+        // `start-first`, the timeline stops the old task at `start`. That happens as soon as the new one is listed, so
+        // the new one is listed at `start` and answers later.
         let listed = 1 + if update.start_first { start } else { start.saturating_sub(unready) };
         Life { listed: listed..NEVER, answers: listed.saturating_add(unready)..NEVER }
     };
     runs.map(life).collect()
 }
 
-/// Returns the worst outage behind a proxy that reads the tasks once in each `period`.
+/// Returns the worst outage behind a proxy that polls for the list of tasks once in each `period`.
+///
+/// The outage depends on the *phase*, which is the moment within the period at which the proxy polls. It is worst if a
+/// poll just misses a change of the list, so the phases of those changes are tried.
 fn with_polling(lives: &[Life], period: u64) -> Outage {
+    // 0 and `NEVER` stand for before and after the update, and are no changes to notice.
     let is_event = |at: &u64| !matches!(*at, 0 | NEVER);
     let events = lives.iter().flat_map(|it| [it.listed.start, it.listed.end]).filter(is_event);
     let phases: BTreeSet<u64> = events.take(MAX_PHASES).map(|it| it % period).collect();
 
-    // A reading misses an event that happens at the same moment.
     let outages = phases.into_iter().map(|phase| {
         sweep(lives, |at| {
             if is_event(&at) {
-                at.saturating_add(period - (at % period + period - phase) % period)
+                // The proxy notices it at the next poll. A poll at the same moment misses it.
+                let since_last_poll = (at % period + period - phase) % period;
+                at.saturating_add(period - since_last_poll)
             } else {
                 at
             }
@@ -114,12 +135,14 @@ fn with_polling(lives: &[Life], period: u64) -> Outage {
         .fold(Outage::default(), |a, b| Outage { all: a.all.max(b.all), some: a.some.max(b.some) })
 }
 
-/// Adds up the times in which requests go to no task, or to one that does not answer. `noticed` returns when the
-/// balancer learns of an event.
+/// Adds up the times in which all requests fail, and in which at least some do, given the `lives` of the tasks in an
+/// update. `noticed` returns when the load balancer learns of an event that happens at a given time.
 fn sweep(lives: &[Life], noticed: impl Fn(u64) -> u64) -> Outage {
     let changes = count_changes(lives, noticed);
 
     let mut outage = Outage::default();
+    // `used` counts the tasks that get requests, and `working` those among them that answer. Both stay the same from
+    // one change until the next.
     let mut used = 0;
     let mut working = 0;
     for ((from, change), until) in changes.iter().zip(changes.keys().skip(1)) {
@@ -145,7 +168,9 @@ struct CountChange {
     working: i64,
 }
 
-/// Returns the changes in the numbers of tasks by their time, starting at 0.
+/// Returns, for each moment from 0 on, the change in the number of tasks that get requests (`used`), and in the number
+/// of those that also answer (`working`). `noticed` returns when the load balancer learns that Swarm has listed or
+/// withdrawn a task.
 fn count_changes(lives: &[Life], noticed: impl Fn(u64) -> u64) -> BTreeMap<u64, CountChange> {
     let mut changes = BTreeMap::from([(0, CountChange::default())]);
     for Life { listed, answers } in lives {
@@ -162,6 +187,7 @@ fn count_changes(lives: &[Life], noticed: impl Fn(u64) -> u64) -> BTreeMap<u64, 
         }
     }
 
+    // `NEVER` only marks the intervals that outlast the update, and is not a moment to count up to.
     changes.remove(&NEVER);
     changes
 }

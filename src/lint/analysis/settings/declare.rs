@@ -22,7 +22,10 @@ pub fn declare_given(text: &str, names: &[String]) -> Option<String> {
     (has_all && left.len() == mistakes.len()).then_some(declared)
 }
 
-/// Returns the offset at which to add the names, and the TOML to insert there.
+/// Returns how to add variables to the `given` list of the settings file `text`: a byte offset, and the TOML to insert
+/// there. `names` is already quoted and joined, as in `"A", "B"`.
+///
+/// Returns `None` if the file is not valid TOML, or if `given` is not a list.
 fn insertion(text: &str, names: &str) -> Option<(usize, String)> {
     let (table, errors) = DeTable::parse_recoverable(text);
     if !errors.is_empty() {
@@ -32,23 +35,27 @@ fn insertion(text: &str, names: &str) -> Option<(usize, String)> {
     if let Some(value) = table.get_ref().get("given") {
         return match value.get_ref().as_array()?.iter().last() {
             Some(last) => Some((last.span().end, format!(", {names}"))),
+            // The list is empty, so the names follow its `[`.
             None => Some((value.span().start + 1, names.to_owned())),
         };
     }
 
     let line_break = if text.contains("\r\n") { "\r\n" } else { "\n" };
     let at = offset_of_new_key(text);
+    // The new key needs a line of its own. At the top of a file, a blank line sets it apart from the rest.
     let before = if at > 0 && !text[..at].ends_with('\n') { line_break } else { "" };
     let after = if at == 0 && !text.is_empty() { line_break } else { "" };
     Some((at, format!("{before}given = [{names}]{line_break}{after}")))
 }
 
-/// Returns the offset after the example that `swarm-plan init` writes, or else after the last top-level key.
+/// Returns the byte offset at which to add the key `given` to a settings file: after the commented example that
+/// `swarm-plan init` writes, or else after the last top-level key, or else at the start.
 fn offset_of_new_key(text: &str) -> usize {
     let mut end = 0;
     let mut example = None;
     let mut last = None;
 
+    // In TOML, every key after the first `[table]` belongs to a table.
     for line in text.split_inclusive('\n').take_while(|it| !it.starts_with('[')) {
         end += line.len();
         if line.starts_with("# given =") {

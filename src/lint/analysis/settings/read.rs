@@ -339,6 +339,8 @@ impl Reader {
         choice
     }
 
+    /// Reads the keys of a table that say how a stack is deployed, such as `variables` and `prune`. A value of the
+    /// wrong type is recorded as a mistake, and left out.
     fn stack_deploy(&mut self, table: &DeTable) -> StackDeploySettings {
         let mut variables = std::collections::BTreeMap::new();
         let written = table.get("variables").and_then(|it| self.table(it));
@@ -363,6 +365,8 @@ impl Reader {
         }
     }
 
+    /// Reads the `[plan]` table: the failures that the stacks must `survive`, and the `min-available` tasks of each
+    /// service.
     fn policy(&mut self, value: &Value) -> Policy {
         let Some(table) = self.table(value) else { return Policy::default() };
         self.known_keys(table, &["survive", "min-available"]);
@@ -377,6 +381,7 @@ impl Reader {
             if let Some(number) = number {
                 let service = key.get_ref().to_string();
                 policy.min_available.insert(service.clone(), number);
+                // Keep the location, for a warning if no stack has this service.
                 let place = ValueLocation::at(self.span(key.span()));
                 policy.required_services.push(Spanned::new(service, place));
             } else {
@@ -457,6 +462,7 @@ impl Reader {
         self.mistake(value.span(), format!("`{text}` is not a valid value"), help);
     }
 
+    /// Reads a list of glob patterns. An invalid pattern is recorded as a mistake, and left out.
     fn globs(&mut self, value: &Value) -> GlobSet {
         let mut builder = GlobSetBuilder::new();
         for text in self.texts(value) {
@@ -497,12 +503,15 @@ impl Reader {
         table
     }
 
+    /// Records a mistake for each key of `table` that is not among the `known` ones, and suggests a similar key if
+    /// there is one.
     fn known_keys(&mut self, table: &DeTable, known: &[&str]) {
         for key in table.keys() {
             let name = key.get_ref().as_ref();
             if known.contains(&name) {
                 continue;
             }
+            // In TOML, a top-level setting that is appended to the file ends up in its last table.
             if TOP_LEVEL_KEYS.contains(&name) {
                 self.misplaced_setting(key.span(), name);
                 continue;
