@@ -33,8 +33,10 @@ struct NodeLoad {
     foreign: usize,
 }
 
-/// Returns those of the services with the indexes `forced` that a forced update may not spread. `settled` has the
-/// nodes with the tasks of all `services`.
+/// Returns the services that `docker service update --force` may leave on too few nodes, each with the number of
+/// replicas to scale up to instead, if that works. Scaling back down then removes tasks from the crowded nodes.
+///
+/// `forced` has the indexes of the services to check. `settled` has the nodes with the tasks of all `services`.
 pub(super) fn uneven_updates(
     forced: &[usize],
     services: &[Service],
@@ -43,19 +45,21 @@ pub(super) fn uneven_updates(
 ) -> Vec<UnevenUpdate> {
     let totals = tasks_per_node(services.iter(), settled);
     let mut scaled: Vec<(usize, ServiceSpec)> = Vec::new();
+    // Only `start-first` is at risk: Swarm still counts the old tasks when it chooses a node for a new one.
     for &index in forced.iter().filter(|it| counts_old_tasks(&services[**it])) {
         let service = &services[index];
         let own = tasks_per_node(std::iter::once(service), settled);
         let nodes = settled.nodes.iter().zip(own.iter().zip(&totals));
+        // The nodes that count are active and meet the constraints, just like those that would get a global task.
         let loads: Vec<NodeLoad> = nodes
             .filter(|(node, _)| takes_global_task(node, constraints(service.spec)))
             .map(|(_, (&old, total))| NodeLoad { old, new: 0, foreign: total - old })
             .collect();
 
-        let extra = misplaced(loads.iter().map(|it| it.old));
+        let tasks_to_move = misplaced(loads.iter().map(|it| it.old));
         let parallelism = service.spec.update_config.as_ref().map_or(1, |it| it.parallelism);
-        if extra > 0 && may_stay_uneven(loads, parallelism) {
-            let replicas = Some(service.wanted() + extra as u64);
+        if tasks_to_move > 0 && may_stay_uneven(loads, parallelism) {
+            let replicas = Some(service.wanted() + tasks_to_move as u64);
             let mode = Mode::Replicated(ReplicatedMode { replicas });
             scaled.push((index, ServiceSpec { mode, ..service.spec.clone() }));
         }
@@ -88,18 +92,22 @@ fn misplaced(counts: impl ExactSizeIterator<Item = usize> + Clone) -> usize {
     too_many.max(too_few)
 }
 
-/// Replaces the tasks in batches, and returns whether they end uneven if Swarm's random choices are unlucky.
+/// Whether a forced `start-first` update can leave the tasks unevenly spread. This replaces them in batches of
+/// `parallelism`, and makes the unlucky choice wherever Swarm chooses randomly.
 fn may_stay_uneven(mut loads: Vec<NodeLoad>, parallelism: u64) -> bool {
     let mut remaining: usize = loads.iter().map(|it| it.old).sum();
+    // Assume the worst if the simulation would take too long.
     if remaining.saturating_mul(loads.len()) > MAX_WORK {
         return true;
     }
 
+    // `parallelism: 0` updates all tasks at once.
     let at_once = usize::try_from(parallelism).ok().filter(|it| *it > 0).unwrap_or(usize::MAX);
     while remaining > 0 {
         let batch = at_once.min(remaining);
         for _ in 0..batch {
-            // Swarm prefers few tasks of the service, and then few tasks of any service.
+            // Swarm prefers few tasks of the service, and then few tasks of any service. Among equal nodes, the
+            // unlucky choice is the one that already has the most new tasks.
             let best =
                 loads.iter_mut().min_by_key(|it| (it.old + it.new, it.foreign, Reverse(it.new)));
             if let Some(node) = best {
@@ -107,7 +115,7 @@ fn may_stay_uneven(mut loads: Vec<NodeLoad>, parallelism: u64) -> bool {
             }
         }
         for _ in 0..batch {
-            // The longer the old tasks of a crowded node stay, the longer it is passed over.
+            // The worst order stops the old tasks of a crowded node last, so that it is passed over the longest.
             let first = loads.iter_mut().filter(|it| it.old > 0).min_by_key(|it| it.old);
             if let Some(node) = first {
                 node.old -= 1;
@@ -118,7 +126,9 @@ fn may_stay_uneven(mut loads: Vec<NodeLoad>, parallelism: u64) -> bool {
     misplaced(loads.iter().map(|it| it.new)) > 0
 }
 
-/// Schedules the services with their `scaled` specs, all at once, and says for each whether its extra tasks fit.
+/// Checks for each of the `scaled` services whether scaling it up and back down would spread its tasks. Each entry
+/// has the index of a service, and its spec with more replicas. They are scheduled together, because they share the
+/// nodes.
 fn with_scaling(
     scaled: &[(usize, ServiceSpec)],
     services: &[Service],
@@ -139,6 +149,7 @@ fn with_scaling(
         let tasks = &schedule.services[*index].tasks;
         let has_preferences =
             spec.task_template.placement.iter().any(|it| !it.preferences.is_empty());
+        // Scaling down ignores placement preferences, and an extra task that stays pending spreads nothing.
         let works = !has_preferences && !tasks.iter().any(is_pending);
         let replicas = tasks.iter().filter(|it| is_running(it)).count() as u64;
         UnevenUpdate { service: *index, scale_up_to: works.then_some(replicas) }

@@ -37,12 +37,15 @@ impl<'a> DeployedStacks<'a> {
         Options { deploy, ..Options::of(specs, cluster) }
     }
 
-    /// Returns when each of the [`Self::specs`] is deployed.
+    /// Returns the position of each of the [`Self::specs`] in the order of the deploys: the index of its stack, and
+    /// the sequence of stacks that this one belongs to.
     pub(super) fn positions(&self, facts: &SpecFacts) -> Vec<DeployPosition> {
         let mut positions = Vec::new();
         for (stack, (services, &sequence)) in self.services.iter().zip(&self.sequences).enumerate()
         {
             positions.extend(services.iter().map(|(_, spec)| {
+                // A service that `--scale` enlarges gets only the room that the others leave, so it counts as one
+                // more stack after all of them.
                 if facts.of(spec).is_scaled_up {
                     DeployPosition {
                         stack: self.services.len(),

@@ -53,7 +53,7 @@ pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     let endpoint_spec = spec.endpoint_spec.get_or_insert_default();
     fill_endpoint_defaults(endpoint_spec);
     // The order of ports with the same published number is not always known, and then doesn't count as a change.
-    tied_ports(&mut endpoint_spec.ports, new.endpoint_spec.as_ref());
+    align_tied_ports(&mut endpoint_spec.ports, new.endpoint_spec.as_ref());
     spec
 }
 
@@ -203,8 +203,12 @@ fn fill_endpoint_defaults(endpoint: &mut EndpointSpec) {
 /// The most ports for which Docker 28 keeps the written order of those with the same published port.
 const PORTS_IN_KNOWN_ORDER: usize = 12;
 
-/// Copies the new order of the ports if only ties differ whose order is not known.
-fn tied_ports(own: &mut Vec<PortConfig>, wanted: Option<&EndpointSpec>) {
+/// Gives the `own` ports the order of the `wanted` ones, if they differ only in the order of entries with the same
+/// published port, such as `53/tcp` and `53/udp`.
+///
+/// In a long list, Docker may reorder such entries, so a difference there is no change by the user.
+fn align_tied_ports(own: &mut Vec<PortConfig>, wanted: Option<&EndpointSpec>) {
+    // In a short list, Docker keeps the written order, so a different one is a real change.
     let Some(wanted) = wanted.filter(|it| it.ports.len() > PORTS_IN_KNOWN_ORDER) else { return };
     let mut wanted = wanted.clone();
     fill_endpoint_defaults(&mut wanted);

@@ -34,22 +34,29 @@ pub(super) fn of_network(network: &NetworkSpec) -> Vec<SubnetCapacity> {
     ipam.into_iter().flatten().filter_map(of_config).collect()
 }
 
+/// Returns the capacity of one entry of `ipam.config`, or `None` if it has no IPv4 subnet. An `ip_range` limits the
+/// addresses that Docker assigns to a part of the subnet.
 fn of_config(config: &IpamConfig) -> Option<SubnetCapacity> {
     if config.subnet.is_empty() {
         return None;
     }
 
     let subnet = SubnetCapacity::of(&config.subnet)?;
-    let within = range(&config.ip_range).zip(range(&config.subnet));
-    let Some(((low, high, _), (first, last, _))) = within else { return Some(subnet) };
+    let (Some((low, high, _)), Some((first, last, _))) =
+        (range(&config.ip_range), range(&config.subnet))
+    else {
+        // Without a valid `ip_range`, the whole subnet is available.
+        return Some(subnet);
+    };
 
-    // The subnet's first and last addresses are reserved, and the gateway takes one more.
+    // The subnet's first and last addresses are reserved.
     let low = if low == first { low + 1 } else { low };
     let high = if high == last { high.saturating_sub(1) } else { high };
+    // The gateway takes the first address of the range, unless the user sets one, which can be outside it.
     let gateway: Option<Ipv4Addr> = config.gateway.parse().ok();
     let gateway = gateway.map_or(low, |it| u64::from(it.to_bits()));
-    let others = (high + 1).saturating_sub(low);
-    let size = others.saturating_sub(u64::from((low..=high).contains(&gateway)));
+    let in_range = (high + 1).saturating_sub(low);
+    let size = in_range.saturating_sub(u64::from((low..=high).contains(&gateway)));
     Some(SubnetCapacity { size: Some(size), ..subnet })
 }
 

@@ -21,16 +21,18 @@ struct ServiceEvents<'t> {
 }
 
 impl<'t> TimelineIndex<'t> {
+    /// Groups the events of a simulated rollout by service, and notes which tasks of each service ran at its start.
     pub(super) fn new(timeline: &'t Timeline) -> Self {
-        let own =
+        let without_events =
             |course| ServiceEvents { course, events: Vec::new(), initially_running: Vec::new() };
-        let mut all: Vec<ServiceEvents> = timeline.services.iter().map(own).collect();
+        let mut all: Vec<ServiceEvents> = timeline.services.iter().map(without_events).collect();
         for event in &timeline.events {
             if let Some(it) = event.service.and_then(|at| all.get_mut(at as usize)) {
                 it.events.push(event);
             }
         }
 
+        // `starts` has the node and state of each initial task. Those are the first entries of `tasks`.
         let starts = (0..).zip(timeline.tasks.iter().zip(&timeline.starts));
         for (task, (name, &(_, state))) in starts {
             if state == TaskState::Running {

@@ -44,11 +44,12 @@ pub struct UndoTarget<'a> {
 }
 
 impl<'a> UndoTarget<'a> {
-    /// Returns the target for a failing service of `swarm`. `cluster` has no nodes if they are unknown.
+    /// Returns the version to which a failing service of `swarm` should return. `cluster` has no nodes if they are
+    /// unknown.
     ///
     /// # Errors
     ///
-    /// If there is none, or if it can no longer start.
+    /// If there is no such version, or if returning to it would not help or is impossible.
     pub fn find(
         service: &'a RunningService,
         swarm: &DeployedState,
@@ -59,7 +60,9 @@ impl<'a> UndoTarget<'a> {
 
         match versions.state(&target.spec.task_template) {
             VersionState::Failed => return Err(UndoObstacle::PreviousFailed),
+            // Tasks that still serve prove that the version works, whatever the last update was.
             VersionState::Serves => {}
+            // The last update already went back to an earlier version. Undoing it would restore the abandoned one.
             _ if versions.is_undo() => return Err(UndoObstacle::IsUndo),
             _ => {}
         }
@@ -135,10 +138,13 @@ impl<'a> UndoTarget<'a> {
         changed_keys(&self.service.spec, &self.spec)
     }
 
-    /// Returns the commands that restore it, the safest first.
+    /// Returns the commands that can restore this version, the safest first. Setting the image is safe to run twice,
+    /// whereas a second rollback restores the failed release.
     pub fn methods(&self, cluster: &Cluster) -> Vec<UndoMethod> {
         let mut methods = Vec::new();
         let differs_only_in_image = self.other_image().is_some() && self.other_keys().is_empty();
+        // `docker service update --image` keeps the failed release's platform filter, which may admit the wrong
+        // nodes.
         if differs_only_in_image && !self.needs_other_platforms(cluster) {
             methods.push(UndoMethod::SetImage);
         }
@@ -146,7 +152,7 @@ impl<'a> UndoTarget<'a> {
             methods.push(UndoMethod::RollBack);
         }
 
-        // Only a rollback restores the credentials for the earlier registry.
+        // Only a rollback restores the credentials for the earlier registry, so it comes first if that differs.
         let [old, new] = [&self.spec, &self.service.spec].map(registry);
         if old != new {
             methods.reverse();
@@ -176,14 +182,18 @@ impl<'a> UndoTarget<'a> {
             && self.service.versions().has_never_worked()
     }
 
-    /// Returns the number of tasks that serve now and keep running if `method` restores the target.
+    /// Returns the number of working tasks that keep running if `method` restores this version, because they already
+    /// have the resulting template.
     pub fn kept_tasks(&self, method: UndoMethod) -> usize {
         let mut restored = self.spec.task_template.clone();
+        // Unlike a rollback, `docker service update --image` sorts the mounts, and keeps the current counter of
+        // `--force`.
         if method == UndoMethod::SetImage {
             restored.container_spec.mounts = sorted_mounts(&restored.container_spec);
             restored.force_update = self.service.spec.task_template.force_update;
         }
 
+        // `is_same_version` ignores the order of the mounts and that counter, but Swarm replaces a task for either.
         let is_kept = |version: &&TaskSpec| {
             is_same_version(version, &restored)
                 && version.container_spec.mounts == restored.container_spec.mounts
@@ -198,26 +208,36 @@ impl<'a> UndoTarget<'a> {
         constraints(&self.spec) != constraints(&self.service.spec)
     }
 
-    /// Whether `method` can start a task on a node on which the target did not run.
+    /// Whether restoring this version with `method` can start a task on a node that lacks the data in its local
+    /// volumes.
     pub fn may_change_node(&self, method: UndoMethod, cluster: &Cluster) -> bool {
         let Self { service, spec, .. } = self;
+        // Only replicas are checked. A task of a global service is bound to its node.
         let Mode::Replicated(mode) = &spec.mode else { return false };
+        // No task starts if all replicas keep running.
         if self.kept_tasks(method) as u64 >= mode.replicas.unwrap_or(1) {
             return false;
         }
 
         let allowed = allowed_nodes(spec, cluster);
-        let homes: BTreeSet<&str> = service.versions().nodes_of(&spec.task_template);
-        let stays_home = (!allowed.is_empty() && allowed.is_subset(&homes))
-            || (homes.is_empty() && allowed.len() == 1);
+        let last_nodes: BTreeSet<&str> = service.versions().nodes_of(&spec.task_template);
+        let stays_in_place = if last_nodes.is_empty() {
+            // Swarm remembers no task that served with this version, so only a single allowed node is safe.
+            allowed.len() == 1
+        } else {
+            // `allowed` is empty if the nodes are unknown, which proves nothing.
+            !allowed.is_empty() && allowed.is_subset(&last_nodes)
+        };
         if !self.has_other_constraints() {
-            return !stays_home && !names_node(spec);
+            // An unchanged constraint such as `node.hostname == db1` pins the task even if the nodes are unknown.
+            return !stays_in_place && !names_node(spec);
         }
 
-        // The update may have brought the service back from a node with an empty volume.
+        // The update may have pinned the service to the node with its data, after it had moved to one with an empty
+        // volume. The undo could then send it to the empty volume again.
         let mut targets = allowed_nodes(&service.spec, cluster).into_iter();
         let has_served_on = |node: &str| service.versions().served().any(|it| it.node == node);
-        !stays_home
+        !stays_in_place
             || targets.any(|it| has_served_on(it) && is_return(service, &service.spec, it, cluster))
     }
 }
@@ -252,9 +272,11 @@ fn has_same_tasks(one: &ServiceSpec, other: &ServiceSpec) -> bool {
         && one.endpoint_spec == other.endpoint_spec
 }
 
-/// Returns the kind of an object that a spec needs and the swarm lacks. Docker protects only those of the current spec.
+/// Returns the kind of a secret, config or network that an earlier `spec` needs and the swarm lacks. Docker refuses
+/// to remove those of a service's current spec, but not those of an earlier one.
 fn missing_object(spec: &ServiceSpec, swarm: &DeployedState) -> Option<Object> {
     let container = &spec.task_template.container_spec;
+    // If a list could not be read from the swarm, assume that it has the object.
     let has_secret =
         |id: &str| swarm.unreadable_lists.secrets || swarm.secrets.values().any(|it| it.id == id);
     let has_config =
@@ -269,7 +291,7 @@ fn missing_object(spec: &ServiceSpec, swarm: &DeployedState) -> Option<Object> {
         return Some(Object::Config);
     }
 
-    // The list of networks lacks `host`, which only the services that use it show.
+    // The swarm's list of networks lacks `host`, so a network also counts as present if any service uses it.
     let in_use = || swarm.services.values().flat_map(|it| &it.spec.task_template.networks);
     let mut unlisted = spec.task_template.networks.iter().filter(|it| !has_network(&it.target));
     unlisted

@@ -2,7 +2,7 @@
 
 use crate::cluster::Cluster;
 use crate::plan::deploy::DeployInput;
-use crate::plan::fix::{self, Fix, Remedy};
+use crate::plan::fix::{self, CPU_STEP, Fix, MEMORY_STEP, Remedy};
 use crate::plan::pending::Reason;
 use crate::plan::service::Service;
 use crate::plan::update::Update;
@@ -112,6 +112,7 @@ impl UpdateFixes<'_, '_> {
     /// Suggests adding a copy of the largest node that runs the service.
     fn another_node(&self) -> Option<Fix> {
         let like = self.largest_node()?;
+        // The simulation below does not see every obstacle, such as a CPU limit that exceeds the size of the node.
         if !fix::can_use_copy_of(
             &self.deploy.cluster.nodes[like as usize],
             self.service.spec,
@@ -132,8 +133,8 @@ impl UpdateFixes<'_, '_> {
         self.min_running_if_finished(&[spec], None).is_some()
     }
 
-    /// Suggests the largest CPU or memory reservation for the new version that lets the update
-    /// finish.
+    /// Suggests the largest CPU or memory reservation for the new version that lets the update finish. `reasons` say
+    /// why the nodes refuse the new task, and only a resource that some node lacks is tried.
     fn smaller_reservation(&self, reasons: &[Reason]) -> Option<Fix> {
         let resources = self.service.spec.task_template.resources.as_ref()?;
         let reserved = resources.reservations.as_ref()?;
@@ -141,14 +142,14 @@ impl UpdateFixes<'_, '_> {
 
         if lacks().any(|it| matches!(it, UnmetNodeRequirement::Cpus { .. })) {
             let set = |it: &mut Reservations, most| it.nano_cpus = most;
-            if let Some(most) = self.largest_reservation(reserved.nano_cpus, 10_000_000, set) {
+            if let Some(most) = self.largest_reservation(reserved.nano_cpus, CPU_STEP, set) {
                 return Some(Fix::Cpus { now: reserved.nano_cpus, most });
             }
         }
 
         if lacks().any(|it| matches!(it, UnmetNodeRequirement::Memory { .. })) {
             let set = |it: &mut Reservations, most| it.memory_bytes = most;
-            if let Some(most) = self.largest_reservation(reserved.memory_bytes, 16 << 20, set) {
+            if let Some(most) = self.largest_reservation(reserved.memory_bytes, MEMORY_STEP, set) {
                 return Some(Fix::Memory { now: reserved.memory_bytes, most });
             }
         }

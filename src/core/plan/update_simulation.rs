@@ -122,8 +122,10 @@ impl UpdateSimulator<'_> {
         Some(Update { is_deploy: true, ..update })
     }
 
-    /// Simulates a future update that replaces all tasks of a service.
+    /// Simulates a future update that replaces all tasks of a service, and returns it in the order of tasks that
+    /// leaves the fewest running. `index` is the position of the service in the plan.
     fn future_update(&self, index: usize, service: &Service) -> Option<Update> {
+        // Without running tasks there is nothing to replace, and with too many the simulation would be slow.
         if !(1..=MAX_TASKS).contains(&service.running()) {
             return None;
         }
@@ -137,6 +139,7 @@ impl UpdateSimulator<'_> {
         let orders = random_order_count(self.size * self.placed.services.len());
         let random = (0..orders).map(|it| TieBreaker::random(it as u64));
         let others = [TieBreaker::Reverse].into_iter().chain(random).map(simulate);
+        // A *course* is the history of one service in a simulation. `worse` is `None` if no order is worse.
         let worse = worst_order(usual.course(service.name)?, others, |it| it.course(service.name));
 
         let timeline = TimelineIndex::new(worse.as_ref().unwrap_or(&usual));

@@ -121,12 +121,15 @@ impl<'a> ClientPorts<'a> {
     fn add(&mut self, name: &'a str, spec: &ServiceSpec, nodes: &BTreeSet<u32>) {
         for (ports, is_ingress) in published(spec) {
             let Some(ports) = ports else {
+                // No firewall rule can be given for a port that is only chosen when a task starts.
                 self.unforeseen.insert(name);
                 continue;
             };
+            // The other variants only describe firewall rules and encrypted networks, and are never published.
             let Ports::Of(transport, range) = &ports else { continue };
 
             let of_mode = if is_ingress { &mut self.ingress } else { &mut self.host };
+            // Services that publish the same port share an entry. The key sorts them by transport, and then by port.
             let key = (*transport as u8, *range.start());
             let entry = of_mode.entry(key).or_insert_with(|| Publishers {
                 ports,
@@ -173,7 +176,10 @@ pub fn matrix_of<'a>(
     Matrix { stack, cluster, rows, unforeseen }
 }
 
-/// Collects the published ports of `services`, and of the other services in the schedules.
+/// Collects the published ports that clients must reach, each with its services and the nodes that run them.
+///
+/// The `schedules` are alternative deploys on the same nodes. A spec in `services` takes precedence over the
+/// scheduled one of the same name.
 fn client_ports<'a>(
     services: &[&'a ServiceSpec],
     schedules: &[&Schedule<'a>],
@@ -194,6 +200,7 @@ fn client_ports<'a>(
 
     let mut ports = ClientPorts::default();
     for (name, spec) in services.iter().map(|it| (it.name.as_str(), *it)).chain(others) {
+        // A service that no schedule has may run on any node.
         ports.add(name, spec, nodes_of.get(name).unwrap_or(all_nodes));
     }
     ports
@@ -261,6 +268,8 @@ fn published(spec: &ServiceSpec) -> Vec<(Option<Ports>, bool)> {
             _ => Transport::Tcp,
         };
         let range = match u16::try_from(config.published_port) {
+            // The user gave no published port, as in `ports: ["80"]`. Swarm picks one from a known range for the
+            // routing mesh. In host mode, Docker picks one whenever a task starts.
             Ok(0) => config.is_ingress().then_some(DYNAMIC_PORTS),
             Ok(port) => Some(port..=port),
             // Swarm refuses ports above 65535.
@@ -272,14 +281,18 @@ fn published(spec: &ServiceSpec) -> Vec<(Option<Ports>, bool)> {
     ports.map(port).collect()
 }
 
-/// Returns the nodes whose firewalls block traffic that `row` requires.
+/// Returns the nodes whose firewalls block the ports of a `row`. For traffic between nodes, each result also lists
+/// the nodes that are locked out.
 fn closed(row: &Row, cluster: &Cluster) -> Vec<Closed> {
     let mut found = Vec::new();
+    // Checking all pairs of nodes would be too slow in a very large swarm.
     let max_peers = (MAX_NODE_PAIRS / cluster.nodes.len().max(1)).max(1);
     for &node in &row.to {
         let Some(target) = cluster.nodes.get(node as usize) else { continue };
+        // Nothing is known to be blocked if the inventory describes no firewall for the node.
         let Some(firewall) = &target.firewall else { continue };
-        if !row.purpose.is_inner() {
+        let is_for_clients = !row.purpose.is_inner();
+        if is_for_clients {
             if !lets_clients_in(firewall, &row.ports, cluster) {
                 found.push(Closed { node, from: Vec::new() });
             }
@@ -332,10 +345,12 @@ fn lets_in(firewall: &Firewall, from: &Named<Node>, ports: &Ports) -> bool {
 }
 
 impl Matrix<'_> {
-    /// Joins the rows of consecutive published ports that are alike in everything else, and have the same `key`.
+    /// Joins the rows of consecutive published ports into one, such as `8080-8082/tcp`. The rows must agree in their
+    /// services, their nodes, and the result of `key`, with which the caller keeps further rows apart.
     pub fn join_ranges<K: PartialEq>(&mut self, key: impl Fn(&Row) -> K) {
         self.rows.dedup_by(|next, last| {
-            let is_alike = !last.purpose.is_inner()
+            let is_published = !last.purpose.is_inner();
+            let is_alike = is_published
                 && (&last.purpose, &last.to, &last.closed)
                     == (&next.purpose, &next.to, &next.closed)
                 && key(last) == key(next);
@@ -346,6 +361,7 @@ impl Matrix<'_> {
             };
 
             let follows = transport == other && range.end().checked_add(1) == Some(*more.start());
+            // The range from which Swarm picks a port keeps its own row, because reports recognize it by its bounds.
             let joins = is_alike && follows && *range != DYNAMIC_PORTS && *more != DYNAMIC_PORTS;
             if joins {
                 *range = *range.start()..=*more.end();

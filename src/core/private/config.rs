@@ -81,21 +81,26 @@ fn is_account(line: &str) -> bool {
     ACCOUNT.is_match(line) || (is_one_word && (line.contains(':') || !line.contains('=')))
 }
 
-/// Returns each line of a config without its indentation, and with a mask for each word that might be secret.
-/// `other_version` is the text that it is compared with.
+/// Returns each line of a config without its indentation, and with a mask for each word that might be secret. For
+/// example, `password = 4821` becomes `password = ***`, but `port = 80` stays.
+///
+/// `other_version` is the text that a diff compares it with. Its words help to tell a setting's name from a password.
 pub fn masked_lines(text: &str, other_version: &str) -> Vec<String> {
     let lasting_words: FxHashSet<_> = other_version.lines().flat_map(words_of).collect();
-    // This copy has the same offsets, and is only asked what sounds secret.
-    let names = ROUTING.replace_all(text, |found: &Captures| {
+    // `proxy_pass http://api:8000;` and `location /login {` only sound secret. Search for secret names in a copy that
+    // has their letters crossed out, which keeps the offsets.
+    let without_routing = ROUTING.replace_all(text, |found: &Captures| {
         found[0].replace(|it: char| it.is_ascii_alphabetic(), "x")
     });
 
     let mut keys_above = KeysAbove::default();
-    let lines = text.lines().zip(names.lines()).zip(LineSecrets::of_lines(&names));
-    let masked = lines.map(|((line, names), secrets)| {
-        let is_below_secret = keys_above.sound_secret_at(names) || secrets.is_continuation;
+    let lines =
+        text.lines().zip(without_routing.lines()).zip(LineSecrets::of_lines(&without_routing));
+    let masked = lines.map(|((line, searched), secrets)| {
+        let is_below_secret = keys_above.sound_secret_at(searched) || secrets.is_continuation;
         let value_start =
-            secrets.value_start.into_iter().chain(secret_name_end(names.trim_start()));
+            secrets.value_start.into_iter().chain(secret_name_end(searched.trim_start()));
+        // Even a short number can be a secret if it follows a secret name, in its line or as a key above it.
         let line = ConfigLine {
             text: line.trim_start(),
             secret_from: if is_below_secret { Some(0) } else { value_start.min() },
@@ -116,9 +121,14 @@ struct ConfigLine<'a> {
 }
 
 impl ConfigLine<'_> {
-    /// Masks all but its name, quantities and switches. `lasting_words` are those of the other version of the file.
+    /// Returns the line with a mask for every word, except for the name of the setting, quantities such as `50m`, and
+    /// switches such as `on`.
+    ///
+    /// `lasting_words` are the words of the version that a diff compares it with. A first word that both versions
+    /// have is taken for a name, because a password would change with the edit.
     fn masked(&self, lasting_words: &FxHashSet<&str>) -> String {
         let words: Vec<_> = WORD.find_iter(self.text).collect();
+        // In a line such as `auth_basic off`, the value gives nothing away, even though its name sounds secret.
         let is_toggle = matches!(words[..], [_, value] if is_listed(&TOGGLES, value.as_str()));
 
         let mut hidden = Vec::new();
@@ -131,7 +141,7 @@ impl ConfigLine<'_> {
             } else if is_name
                 && let Some(start) = self.secrets.value_start.filter(|it| word.range().contains(it))
             {
-                // `password123` can be a password, and `secret-walnut` a token.
+                // Hide what follows a secret word inside the name, because `password123` can itself be a password.
                 hidden.push(start..word.end());
             }
         }
@@ -173,14 +183,16 @@ struct KeysAbove {
 }
 
 impl KeysAbove {
-    /// Takes the next `line` of the file, and returns whether a key above it sounds secret.
+    /// Whether a `line` is below a key that sounds secret, such as `passwords:` in YAML or the header `[secrets]`.
+    /// This must be called for every line of the file in order, because it keeps track of those keys.
     fn sound_secret_at(&mut self, line: &str) -> bool {
         let content = line.trim_start();
         let indentation = line.len() - content.len();
         // Comments and empty lines neither start nor end the block below a key.
         if !content.is_empty() && !is_comment(content) {
-            // YAML's lists need no indentation.
+            // A YAML list item belongs to the key above it even if both have the same indentation.
             let depth = indentation + usize::from(content.starts_with('-'));
+            // A line that is not indented further than the secret key ends its block.
             self.secret_key.take_if(|key| depth <= *key);
 
             let sounds_secret = secret_name_end(content).is_some();
@@ -188,6 +200,7 @@ impl KeysAbove {
                 self.is_in_secret_section = sounds_secret;
             } else if sounds_secret && self.secret_key.is_none() {
                 self.secret_key = Some(depth);
+                // This line starts a secret block, but is not itself below that key.
                 return self.is_in_secret_section;
             }
         }

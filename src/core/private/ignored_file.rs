@@ -26,7 +26,8 @@ pub(crate) struct IgnoredLine<'a> {
     pub is_comment: bool,
 }
 
-/// Returns the lines of such a file that are not empty.
+/// Splits each line of an env file that Git ignores into the name of its variable, which a report can show, and the
+/// private rest. A line without a name is private as a whole. Empty lines are skipped.
 pub(crate) fn lines(text: &str) -> impl Iterator<Item = IgnoredLine<'_>> {
     let mut end = 0;
     text.split_inclusive('\n').filter_map(move |with_break| {
@@ -34,9 +35,10 @@ pub(crate) fn lines(text: &str) -> impl Iterator<Item = IgnoredLine<'_>> {
         end += with_break.len();
         let line = with_break.trim_end();
 
-        // The last line of a key in Base64 also ends with `=`.
         let named = NAME.captures(line).and_then(|found| {
+            // The first group is the name in `NAME=value`, and the second one is a name alone on its line.
             let name = found.get(1).or(found.get(2))?.as_str();
+            // The last line of a key in Base64 can end with `=`, and would otherwise be shown as a name.
             (!looks_generated(name)).then(|| (name, found[0].len()))
         });
         let (name, value_start) = named.unzip();

@@ -22,11 +22,11 @@ struct Occurrence<'a> {
 }
 
 impl PrivateText {
-    /// Returns a `text` with a mask for each of its sorted `hidden` ranges, of which some are `secrets`.
+    /// Masks the sorted `hidden` ranges of a `text`. A mask is `${NAME}` where the text has the whole value of that
+    /// variable, which tells the reader more, and `***` elsewhere.
     ///
-    /// The mask is `${NAME}` if the text has the whole value of a variable that the stack file uses at its `place`. Without
-    /// a place, any variable of the stack will do, but not for a secret: several variables can contain one password, and
-    /// naming the wrong one would look like a mistake in the file.
+    /// `secrets` are the hidden ranges that have a password or a token. `place` is where the stack file has the text.
+    /// If it is known, only the variables that are used there are named, and otherwise any variable of the stack.
     pub fn with_variables(
         &self,
         text: &str,
@@ -41,10 +41,13 @@ impl PrivateText {
         let mut found = self.occurrences(text, place);
         found.retain(|it| overlaps_any(&it.range, &hidden));
         if place.is_none() {
+            // Several variables can contain one password, and naming the wrong one would look like a mistake in the
+            // file.
             found.retain(|it| !overlaps_any(&it.range, secrets));
         }
         let named = unambiguous(&found);
 
+        // A name stands for the whole value, even if only a part of that was hidden.
         hidden.extend(named.iter().map(|it| it.range.clone()));
         let parts = pieces::merged(hidden);
         let mut masks = parts.iter().map(|it| self.as_written(text, it, &named, secrets));
@@ -69,8 +72,10 @@ impl PrivateText {
         found
     }
 
-    /// Returns a hidden `part` of a text as the stack file has it, as in `app-${STAGE}`, unless the text beside its variables
-    /// is private too.
+    /// Returns a hidden `part` of a text with variables in the place of their values, such as `app-${STAGE}` for
+    /// `app-blue`. `named` says where the text has those values.
+    ///
+    /// Returns `None` if the part has no variable, or if the literal text beside the variables is private too.
     fn as_written(
         &self,
         text: &str,
@@ -95,6 +100,7 @@ impl PrivateText {
 
         // In `hunter2${STAGE}`, the text beside the variable is a part of the password.
         let has_secret = beside.iter().any(|it| overlaps_any(it, secrets));
+        // Literal text is only shown if Git has these very words, or if they are public names.
         let is_committed = |piece| self.is_known(piece) || self.withheld.is_public(piece);
         let is_public =
             beside.is_empty() || (!has_secret && pieces::of(&written).all(is_committed));

@@ -19,7 +19,10 @@ pub(crate) struct ShortNumber<'a> {
     pub is_explained: bool,
 }
 
-/// Returns the numbers of four or five digits in a `command`.
+/// Returns the numbers of four or five digits in a `command`, which can be a PIN. Longer ones are left to the general
+/// rule for private text.
+///
+/// A number *is explained*, and so no PIN, if it is the port of an address or follows an option such as `--timeout`.
 pub(crate) fn in_command(command: &str) -> impl Iterator<Item = ShortNumber<'_>> {
     pieces::ranges(command).filter_map(|range| {
         let digits = &command[range.clone()];
@@ -30,6 +33,7 @@ pub(crate) fn in_command(command: &str) -> impl Iterator<Item = ShortNumber<'_>>
         let before = &command[..range.start];
         let word = before.rsplit(' ').next().unwrap_or(before);
         let is_port = word.strip_suffix(':').is_some_and(|host| {
+            // In `redis://:4821@cache`, the number is the password.
             let is_in_url = host.contains("://") && !command[range.end..].starts_with('@');
             is_in_url || LOCAL_HOSTS.iter().any(|it| host.ends_with(it))
         });

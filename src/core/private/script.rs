@@ -56,9 +56,11 @@ pub(super) struct LineSecrets {
 }
 
 impl LineSecrets {
-    /// Returns an entry for each line of a `text`.
+    /// Finds where each line of a `text` might have secrets. A secret can go on for several lines, as after
+    /// `password: |`, so this follows the value that a line leaves open.
     pub(super) fn of_lines(text: &str) -> Vec<Self> {
         let lines: Vec<_> = text.lines().collect();
+        // The secret value that an earlier line has started, and that may continue.
         let mut open: Option<OpenValue> = None;
         // A here-document can start in an indented line of that value, and outlast it.
         let mut nested: Option<OpenValue> = None;
@@ -70,6 +72,7 @@ impl LineSecrets {
             if content.is_empty() {
                 found.push(Self::default());
             } else if nested.is_some() || open.is_some_and(|it| it.contains(content, indentation)) {
+                // The line continues a secret. Work out which of the two values are still open after it.
                 let outer = open.filter(|it| it.contains(content, indentation));
                 nested = match nested {
                     Some(value) => value.rest(content, indentation),
@@ -78,6 +81,7 @@ impl LineSecrets {
                 open = outer.and_then(|it| it.rest(content, indentation));
                 found.push(Self { is_continuation: true, ..Self::default() });
             } else {
+                // A neighboring line can name the value, as `name: DB_PASSWORD` does for `value: hunter2`.
                 let around = &lines[at.saturating_sub(1)..lines.len().min(at + 2)];
                 let has_secret = SECRET_WORD.is_match(without_comment(content))
                     || secret_value_key(content, around).is_some();
@@ -136,9 +140,11 @@ enum OpenValue<'a> {
 }
 
 impl<'a> OpenValue<'a> {
-    /// Returns the value that a line with a secret word leaves open. `content` is that line without its `indentation`.
+    /// Returns how the secret that a line names continues on the following lines, or `None` if it ends with that
+    /// line. `content` is the line without its `indentation`.
     fn after(content: &'a str, indentation: usize) -> Option<Self> {
         if is_comment(content) {
+            // After `# password:`, the next comment can have the password.
             return lacks_value(content).then_some(Self::Comment);
         }
 
@@ -148,10 +154,13 @@ impl<'a> OpenValue<'a> {
         } else if code.ends_with('\\') {
             Some(Self::Continued)
         } else if code.starts_with('[') {
+            // A header such as `[secrets]` makes its whole section secret.
             Some(Self::Section)
         } else if lacks_value(code) {
+            // After `password:` or `password: |`, the value starts on the next line.
             Some(Self::Indented { key: indentation, is_first: true })
         } else {
+            // YAML lets the value of `password: two words` continue on lines that are indented further.
             let key = SETTING.find(code).filter(|it| SECRET_WORD.is_match(it.as_str()));
             key.map(|_| Self::Folded { key: indentation })
         }
@@ -166,6 +175,7 @@ impl<'a> OpenValue<'a> {
         });
         let quote =
             ["\"\"\"", "'''", "\"", "'"].into_iter().find(|it| code.matches(it).count() % 2 == 1);
+        // An XML start tag such as `<secret>`. Declarations, comments and end tags have no letter after the `<`.
         let element = code.strip_prefix('<').and_then(|it| it.split([' ', '>']).next());
         let element = element.filter(|name| {
             name.starts_with(char::is_alphabetic)
@@ -202,19 +212,24 @@ impl<'a> OpenValue<'a> {
         }
     }
 
-    /// Returns what is still open after one of its lines.
+    /// Advances past one line of a secret value that spans several. Returns what is still open afterwards, or `None`
+    /// if this line closes the value. `content` is the line without its `indentation`.
     fn rest(self, content: &'a str, indentation: usize) -> Option<Self> {
         let code = without_comment(content);
         match self {
             Self::Indented { key, is_first } => {
-                // A first line that is not indented can be the next setting, with a value of its own, or a bracket.
+                // The line after a key such as `password:` is always taken for its value. But if it is not indented,
+                // it can also be the next secret setting or an opening bracket, which then decides how far the secret
+                // goes.
                 let may_be_setting = indentation <= key && !content.starts_with(['-', '#', ';']);
                 let may_open = SECRET_WORD.is_match(code) || matches!(code, "{" | "[");
                 let own = Self::after(content, indentation).filter(|_| may_be_setting && may_open);
+                // A comment is not the value, so the line after it still counts as the first.
                 own.or(Some(Self::Indented { key, is_first: is_first && is_comment(content) }))
             }
             Self::Continued => content.trim_end().ends_with('\\').then_some(self),
             Self::Until(closer) => {
+                // The closing quote or word can be followed by the comma of a list, or by the end of a statement.
                 (!code.trim_end_matches([',', ';']).ends_with(closer)).then_some(self)
             }
             Self::Brackets { pair, depth } => {
@@ -225,6 +240,7 @@ impl<'a> OpenValue<'a> {
                 (!is_closed).then_some(Self::Brackets { pair, depth: depth.max(1) })
             }
             Self::Element(name) => (!has_end_tag(content, name)).then_some(self),
+            // These have no closing line. They end before the first line that `contains` rejects.
             Self::Folded { .. } | Self::Section | Self::Comment => Some(self),
         }
     }
@@ -265,8 +281,10 @@ fn secret_value_key<'a>(line: &'a str, around: &[&str]) -> Option<Match<'a>> {
     VALUE_KEY.find(line).filter(|_| around.iter().any(|it| SECRET_WORD.is_match(it)))
 }
 
-/// Returns the places of the text that might be generated. A key can have slashes and other signs, so one such piece
-/// hides its whole run.
+/// Returns the byte ranges of a line that might be generated keys or tokens.
+///
+/// A key can contain slashes and other signs, so one suspicious part hides its whole *run*, which is the text between
+/// spaces or quotes. A prefix such as `salt=` or `https://example.org/` stays readable if possible.
 fn generated_parts(line: &str) -> Vec<Range<usize>> {
     let is_generated = |text: &str| {
         let mut in_base64 =
@@ -278,13 +296,14 @@ fn generated_parts(line: &str) -> Vec<Range<usize>> {
 
     let parts = RUN.captures_iter(line).filter_map(|found| {
         let run = found.get(0)?;
-        let name = found.get(1)?;
-        let value = name.end()..run.end();
-        if is_generated(name.as_str()) {
+        let prefix = found.get(1)?;
+        let value = prefix.end()..run.end();
+        if is_generated(prefix.as_str()) {
             Some(run.range())
         } else if is_generated(&line[value.clone()]) {
             Some(value)
         } else {
+            // What looks like a prefix can be the start of a key that is only recognized as a whole.
             is_generated(run.as_str()).then_some(run.range())
         }
     });

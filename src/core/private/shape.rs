@@ -82,8 +82,8 @@ pub fn generated_pieces(value: &str) -> Vec<&str> {
     pieces::of(value).filter(|it| looks_generated(it)).chain(of_keys).collect()
 }
 
-/// Whether a text might be a generated key with punctuation in it, such as `qhuLP/pH/GAOROS/gyQzjw==`. The pieces
-/// of a path are words, and those of a key are not.
+/// Whether a text might be a generated key with punctuation in it, such as `qhuLP/pH/GAOROS/gyQzjw==`, rather than a
+/// path. Such a key is long, and changes often between small letters, capitals and digits.
 pub(super) fn looks_like_split_key(text: &str) -> bool {
     let fragments: Vec<_> = text
         .as_bytes()
@@ -91,14 +91,16 @@ pub(super) fn looks_like_split_key(text: &str) -> bool {
         .filter(|it| !it.is_empty())
         .collect();
     let joined = fragments.concat();
-    let has_word = fragments.iter().flat_map(|it| it.windows(3)).any(|letters| {
+    // Three letters of the same case in a row can be a word of a path. Such a text only counts as a key if some
+    // fragment mixes the cases as no word does.
+    let may_have_word = fragments.iter().flat_map(|it| it.windows(3)).any(|letters| {
         letters.iter().all(u8::is_ascii_lowercase) || letters.iter().all(u8::is_ascii_uppercase)
     });
 
     fragments.len() > 1
         && joined.len() >= SHORTEST_SPLIT_KEY
         && changes_class_often(&joined)
-        && (!has_word || fragments.into_iter().any(has_mixed_case))
+        && (!may_have_word || fragments.into_iter().any(has_mixed_case))
 }
 
 /// Whether a run has small letters and capitals, but not as `Users` and `maxAge` do.

@@ -156,16 +156,22 @@ impl WithheldText {
         found
     }
 
-    /// Returns the byte ranges around a `hidden` part of a text that continue an ignored value which has that part. Numbers
-    /// and common words are not hidden on their own, and Docker can cut a value, as it does a mount at each `:`.
+    /// Extends a `hidden` part of a text to the neighboring words that come from the same value of an env file that
+    /// Git ignores. Returns the byte range of each such word.
+    ///
+    /// With `DATA=/srv/walnut/8080`, this adds `8080` to a hidden `walnut`, because short numbers and common words
+    /// are not hidden on their own. The text need not have the whole value: Docker can cut it, as it does a mount at
+    /// each `:`.
     pub fn rest_of_values(&self, text: &str, hidden: &Range<usize>) -> Vec<Range<usize>> {
         let mut found = Vec::new();
+        // A value of one word has no neighbors to add.
         for value in self.variables().filter(|it| it.pieces.len() > 1).map(|it| &it.text) {
             for (at, part) in value.match_indices(&text[hidden.clone()]) {
                 let before =
                     common_length(text[..hidden.start].chars().rev(), value[..at].chars().rev());
                 let after =
                     common_length(text[hidden.end..].chars(), value[at + part.len()..].chars());
+                // Text and value agree in this range. Only the words that are completely inside it count.
                 let common = hidden.start - before..hidden.end + after;
                 found.extend(
                     pieces::ranges(text)
@@ -187,22 +193,26 @@ impl WithheldText {
         self.find(message, &self.quotable)
     }
 
-    /// Returns the byte ranges at which the `message` of a finding at these `places` quotes an ignored value there, or a
-    /// number in the ignored line that it is about.
+    /// Returns the byte ranges to mask in the `message` of a finding, because they quote a value from an env file
+    /// that Git ignores. Only the values that are defined or used at the finding's `places` count.
     pub fn in_finding(&self, message: &str, places: &[Span]) -> Vec<Range<usize>> {
-        let is_telling = |range: &Range<usize>| {
+        // A short match can be chance, unless the message has it in backticks.
+        let is_quotation = |range: &Range<usize>| {
             message[..range.start].ends_with('`') || range.len() >= SHORTEST_REPEATED
         };
 
         let mut found = Vec::new();
         for value in places.iter().flat_map(|it| self.values.at(*it)) {
-            // The finding about a call to `localhost` gives that value away by its mere presence.
             let is_common_word = telling_pieces(&value.text).next().is_none();
+            // A common value such as `true` is only masked in a finding about its own line in the env file. Masking
+            // `localhost` would be pointless even there: the finding about a call to it gives the value away.
             if !is_common_word || (value.is_at_own_line && value.text != "localhost") {
-                found.extend(self.occurrences(message, value).filter(is_telling));
+                found.extend(self.occurrences(message, value).filter(is_quotation));
             }
             if value.is_at_own_line {
-                let repeats = self.repeats(message, &value.pieces).filter(is_telling);
+                // A finding about that line can also quote just a number from the value, such as the port of
+                // `db:5432`.
+                let repeats = self.repeats(message, &value.pieces).filter(is_quotation);
                 found.extend(repeats.filter(|it| message[it.clone()].parse::<u32>().is_ok()));
             }
         }
@@ -236,20 +246,26 @@ impl WithheldText {
         self.values.all().iter().filter(|it| !it.is_at_own_line)
     }
 
-    /// Returns the byte ranges at which a `text` has a whole `value`, unless all that it says is public.
+    /// Returns the byte ranges at which a `text` has the whole `value` of a variable from an env file that Git
+    /// ignores, except where that reveals nothing. Values are judged by their *pieces*, the words between separators
+    /// such as `/`.
     fn occurrences(&self, text: &str, value: &IgnoredValue) -> impl Iterator<Item = Range<usize>> {
         let own = &value.text;
-        let is_shown = move || {
+        // `http://api:8080` reveals nothing if `api` is public, because its other pieces are common. If a common
+        // piece such as `8080` is the whole value, the caller decides.
+        let is_value_public = move || {
             let has_several = value.pieces.len() > 1;
             pieces::ranges(own).all(|it| {
                 self.is_public(&own[it.clone()])
                     || (has_several && is_common(&own[it.clone()], &own[it.end..]))
             })
         };
+        // A match in the middle of a word is chance.
         let stands_alone = |range: &Range<usize>| {
             !text[..range.start].ends_with(char::is_alphanumeric)
                 && !text[range.end..].starts_with(char::is_alphanumeric)
         };
+        // The value `blue` need not be hidden inside `app-blue` if that name is public.
         let is_in_public_piece = move |range: &Range<usize>| {
             let start = text[..range.start].trim_end_matches(|it| !pieces::is_separator(it)).len();
             let end = text[range.end..]
@@ -260,7 +276,7 @@ impl WithheldText {
 
         let places = text.match_indices(own.as_str()).map(|(at, it)| at..at + it.len());
         places.filter(move |it| {
-            !it.is_empty() && stands_alone(it) && !is_shown() && !is_in_public_piece(it)
+            !it.is_empty() && stands_alone(it) && !is_value_public() && !is_in_public_piece(it)
         })
     }
 
@@ -291,9 +307,12 @@ impl WithheldText {
         pieces::merged(found)
     }
 
+    /// Returns the byte ranges to hide in one `piece` of a text, which is a word between separators such as `/`.
+    /// `wanted` has the private pieces to look for, in lower case.
     fn find_in_piece(&self, piece: &str, wanted: &BTreeSet<String>) -> Vec<Range<usize>> {
-        let small = piece.to_ascii_lowercase();
-        let forms = pieces::quoted_forms(&small);
+        let lowercase = piece.to_ascii_lowercase();
+        // In a message, the piece can be followed by punctuation, so it is also tried without that.
+        let forms = pieces::quoted_forms(&lowercase);
         if forms.iter().any(|it| self.public.contains(*it)) {
             return Vec::new();
         }
@@ -301,12 +320,15 @@ impl WithheldText {
         if let Some(form) = forms.iter().find(|it| has_whole_or_start(wanted, it)) {
             std::iter::once(0..form.len()).collect()
         } else if forms.iter().any(|it| self.longer.contains(*it)) {
-            self.supplied_in(&small).collect()
-        } else if looks_generated(piece) && has_start(&self.keys, &small) {
-            // Docker's error about a size quotes the value without the letters that it takes for a unit.
+            // Of `app-blue`, which comes from `app-${COLOR}`, only the value of the variable is private.
+            self.supplied_in(&lowercase).collect()
+        } else if looks_generated(piece) && has_start(&self.keys, &lowercase) {
+            // The start of a generated key is private too. Docker's error about a size quotes the value without the
+            // letters that it takes for a unit.
             std::iter::once(0..piece.len()).collect()
         } else if may_contain_key(piece) {
-            self.places_of(&self.keys, &small).collect()
+            // A generated key is also recognized inside another word.
+            self.places_of(&self.keys, &lowercase).collect()
         } else {
             Vec::new()
         }

@@ -20,8 +20,11 @@ use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::swarm::unknown::ServiceUnknowns;
 
 impl RunningTexts {
-    /// Compares the `specs` of a `stack`, in which some variables are `unknown`, with the `running` swarm. Unless the
-    /// result is empty, [`Self::set_files`] must follow.
+    /// Collects the strings, such as commands and labels, in which the `running` swarm differs from the `specs` of a
+    /// `stack`. A report can quote them, so they must be searched for the values of secret variables.
+    ///
+    /// `unknown` has the variables whose values only the deploy knows. Unless the result is empty, the caller must
+    /// add the strings of the stack files with [`Self::set_files`].
     pub fn new(
         stack: &str,
         specs: &Specs,
@@ -34,12 +37,14 @@ impl RunningTexts {
             let service = running.services.get(*name);
             objects.extend(service.map(|it| compare_service(it, spec, unknown)));
         }
+        // Reports also mention the services that still run, but that the stack files have dropped.
         for (_, service) in running.services_of(stack).filter(|(name, _)| !sent.contains_key(name))
         {
             let name = ObjectName::Service(service.spec.name.clone());
             objects.push(DifferingObject::of_orphan(name, fields::of_service(&service.spec)));
         }
         for (name, spec) in &specs.networks {
+            // A network that the deploy creates has no running strings.
             let Some(network) = running.networks.get(name) else { continue };
             let [sent, running] = [spec, &network.spec].map(fields::of_network);
             objects.push(DifferingObject::new(
@@ -54,7 +59,8 @@ impl RunningTexts {
     }
 }
 
-/// Compares the current and the previous spec of a running `service` with the `spec` that a deploy sends.
+/// Collects the strings in which a running `service` differs from the `spec` that a deploy sends. That includes its
+/// previous spec, which Swarm keeps for a rollback.
 fn compare_service(
     service: &RunningService,
     spec: &ServiceSpec,
@@ -64,6 +70,7 @@ fn compare_service(
     let previous = service.previous.iter().flat_map(|it| revealed_fields(it, spec));
     let previous = previous.filter(|it| !current.contains(it)).collect();
 
+    // A report about a task with an error, or about a new image, can quote the previous spec.
     let has_errors =
         service.tasks.iter().flat_map(|it| &it.all).any(|it| it.error != TaskError::None);
     let has_new_image = service.spec.labels.get(IMAGE_LABEL).is_some_and(|running| {
