@@ -97,12 +97,13 @@ impl<'c> CapacityClaims<'c> {
     }
 }
 
-/// Whether these claims leave no room for a later task that is at least as large as theirs.
+/// Whether the pending services with these `claims` use up the capacity that an update frees, and so leave no room
+/// for a later task that is at least as large as theirs.
 ///
-/// If a node accepts that task, it would also have accepted the smaller tasks ahead of it. So each
-/// of those services has either placed all its tasks or reached its limit on that node. The former
-/// fit in the total capacity, and the latter in the capacity of that node. Each group's fractions
-/// therefore add up to at most 1.
+/// If a node accepted that task, it would also have accepted the smaller tasks ahead of it. So each of those services
+/// would have either placed all its tasks, or reached its `max_replicas_per_node` on that node. The first group fits
+/// in the total capacity, and the second in the capacity of that node, so each group's fractions add up to at most 1.
+/// Larger sums prove that no node accepts the task.
 fn use_all_capacity<'c>(claims: impl Iterator<Item = &'c Claim<'c>>) -> bool {
     let mut unlimited = [0.0; 2];
     let mut limited = [0.0; 2];
@@ -111,9 +112,11 @@ fn use_all_capacity<'c>(claims: impl Iterator<Item = &'c Claim<'c>>) -> bool {
         for resource in [CPU, MEMORY] {
             let of_total = claim.of_total[resource];
             match claim.of_node {
+                // A service with a limit can be in either group, so it counts with its smaller fraction.
                 Some(of_node) => limited[resource] += of_node[resource].min(of_total),
                 None => unlimited[resource] += of_total,
             }
+            // The services without a limit are all in the first group. Both groups together can hold at most 2.
             if unlimited[resource] > 1.0 || unlimited[resource] + limited[resource] > 2.0 {
                 return true;
             }

@@ -90,6 +90,8 @@ impl<'a> RolloutRun<'a> {
         None
     }
 
+    /// Swaps the current and the previous spec of a service, like `docker service rollback`. Returns the manager's
+    /// error, or `None` on success.
     fn roll_back_manually(&mut self, name: &str) -> Option<String> {
         let Some(service) = self.state.service(name) else { return Some(not_found(name)) };
         let record = &mut self.state.services[service as usize];
@@ -138,20 +140,25 @@ impl<'a> RolloutRun<'a> {
         self.state.changes.push_back(Notification::NodeGone(node));
     }
 
-    /// Returns Swarm's error message if it refuses `spec`.
+    /// Returns Swarm's error message if it refuses `spec`, because it is invalid or because another service has its
+    /// name or one of its published ports. `own` is the index of the service that is updated, or `None` for a new
+    /// one.
     fn refusal(&self, spec: &ServiceSpec, own: Option<u32>) -> Option<String> {
         let mut refusals = validate::service(spec).into_iter().map(|it| it.to_string());
-        // The real spec has a value in place of an unknown `${NAME}`.
+        // Ignore errors about an unknown `${NAME}`, because the real spec has a value in its place.
         if let Some(refusal) = refusals.find(|it| !it.contains("${")) {
             return Some(refusal);
         }
 
-        // Only the first service that publishes some ports can be named, and hundreds can publish the same ones.
+        // Hundreds of services can publish the same ports, and the error names only the first, so skip the repeats.
+        // One that has the name of `spec` is a different conflict, and must stay.
         let mut others = self.possible_conflicts(spec, own);
         others.dedup_by(|(_, later), (_, earlier)| {
             later.endpoint_spec == earlier.endpoint_spec
                 && !later.name.eq_ignore_ascii_case(&spec.name)
         });
+        // Validate them together with `spec`, as if they were one stack. The leading zeros keep the keys in the order
+        // of the indexes.
         let others = others.into_iter();
         let others = others.map(|(at, it)| (format!("{at:010}"), it.clone()));
         let mut services: std::collections::BTreeMap<_, _> = others.collect();

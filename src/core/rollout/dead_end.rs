@@ -62,6 +62,8 @@ pub fn dead_ends(spec: &ServiceSpec, course: &RolloutSummary) -> Vec<DeadEnd> {
     found
 }
 
+/// Determines why an update waits forever for a `stuck` task. `start_first` says whether the old task keeps running
+/// in the meantime, and so may itself hold the port or the room that the new one needs.
 fn classify(stuck: &Stuck, start_first: bool) -> DeadEnd {
     let refused = |name: &str| stuck.refused.iter().any(|&it| FILTERS[it].name == name);
     let kind = match stuck.state {
@@ -76,6 +78,7 @@ fn classify(stuck: &Stuck, start_first: bool) -> DeadEnd {
             DeadEndKind::StartFirstNoRoom
         }
         TaskState::New | TaskState::Pending => DeadEndKind::Pending,
+        // The task has a node, but neither starts running nor fails.
         _ => DeadEndKind::Silent,
     };
     DeadEnd::new(kind, Some(stuck.task), stuck.message.clone())

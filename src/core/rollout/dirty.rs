@@ -22,6 +22,8 @@ pub enum Effect {
 pub fn effect(old: &ServiceSpec, new: &ServiceSpec) -> Effect {
     let mut before = old.task_template.clone();
     let after = &new.task_template;
+    // If only the placement differs in the template, Swarm keeps each task whose node meets the new constraints. It
+    // then ignores changes to the published ports too.
     if before.placement != after.placement {
         before.placement.clone_from(&after.placement);
         if before == *after {

@@ -70,13 +70,16 @@ impl RolloutRun<'_> {
         }
     }
 
-    /// Leaves one up-to-date task on an eligible node, and none on a node that is drained or down.
+    /// Adjusts a global service on one node that has changed. This leaves one up-to-date task on an eligible node,
+    /// and none on a node that is drained or down.
     fn reconcile_on(&mut self, service: u32, node: u32) {
         let version = self.state.services[service as usize].version;
         let mut surplus = self.occupants(service, node);
         match self.standing(service, node) {
+            // The node is drained or down, but still in the swarm, so all its tasks are shut down below.
             Standing::Lost if self.state.node(node).is_some() => {}
             Standing::Eligible => {
+                // A task is *dirty* if it has an outdated spec. Those come first, and are shut down first.
                 surplus.sort_by_cached_key(|&it| !self.is_dirty(it, version));
                 match surplus.iter().position(|&it| !self.is_dirty(it, version)) {
                     Some(kept) => _ = surplus.remove(kept),
@@ -85,6 +88,8 @@ impl RolloutRun<'_> {
                     }
                 }
             }
+            // A paused node keeps its tasks. Other code handles the remaining cases: the tasks of a removed node are
+            // deleted, and the constraint enforcer rejects those that fail a constraint.
             _ => return,
         }
         self.shut_down(&surplus);

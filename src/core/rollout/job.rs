@@ -52,18 +52,20 @@ impl RolloutRun<'_> {
         }
     }
 
-    /// Returns the slots of a replicated job that get a task now. `current` are the tasks of this
-    /// run.
+    /// Returns the slots of a replicated job that get a task now, so that up to `max_concurrent` tasks run until
+    /// `total_completions` have begun. `current` has the tasks that were created since its last update.
     fn slots_to_run(&mut self, mode: &JobMode, current: &[u32]) -> Vec<SlotOrNode> {
         let at_once = mode.max_concurrent.unwrap_or(1);
         let total = mode.total_completions.unwrap_or(at_once);
         let tasks = current.iter().map(|&it| &self.state.tasks[it as usize]);
+        // A task that was told to stop before it completed does not count, and frees its slot.
         let counted = tasks.filter(|it| it.state == TaskState::Complete || it.is_wanted());
         let begun = counted.clone().count() as u64;
         let unfinished = counted.clone().filter(|it| it.state != TaskState::Complete).count();
         let taken: FxHashSet<SlotOrNode> = counted.map(|it| it.place).collect();
 
         let missing = at_once.saturating_sub(unfinished as u64).min(total.saturating_sub(begun));
+        // The simulation has a limit on its total number of tasks, and is marked as cut off if it needs more.
         let room = MOST_TASKS.saturating_sub(self.state.tasks.len()) as u64;
         self.is_cut |= missing > room;
 

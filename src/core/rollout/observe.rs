@@ -51,23 +51,29 @@ impl RolloutRun<'_> {
         }
     }
 
+    /// Lets the scheduler, the updater, the restart supervisor, the orchestrators and the node's agent react to a
+    /// task that was created or has changed.
     fn observe_task(&mut self, task: u32) {
         self.queue(task);
         self.notify_updater(task);
 
         let record = &self.state.tasks[task as usize];
         if record.is_over() {
+            // Its replacement may be waiting for it to stop.
             self.stopped(task);
         }
 
         let record = &self.state.tasks[task as usize];
-        let is_slot = matches!(record.place, SlotOrNode::Slot(_));
+        let is_replica = matches!(record.place, SlotOrNode::Slot(_));
         let lost = |node: u32| is_lost(self.state.node(node));
         let is_job = self.state.services[record.service as usize].spec.mode.is_job();
         let should_run = record.desired <= TaskState::Running && !is_job && !record.is_deleted;
-        if should_run && (record.is_over() || (is_slot && record.node.is_some_and(lost))) {
+        // Queue the task for replacement if it has ended, or if its node is drained, down or removed. In the second
+        // case, only a replica can move: a task of a global service is bound to its node.
+        if should_run && (record.is_over() || (is_replica && record.node.is_some_and(lost))) {
             self.ended.insert(task);
         }
+        // The orchestrator of a job decides whether to retry the task, or to start the next one.
         if record.is_over() && is_job {
             self.changed.insert(record.service);
         }
@@ -75,19 +81,26 @@ impl RolloutRun<'_> {
         self.drive_task(task);
     }
 
+    /// Lets the components react to a node that was added or has changed, as when it is drained, goes down or gets a
+    /// label.
     fn observe_node(&mut self, node: u32) {
+        // The node may be able to take a pending task, so the scheduler must try again.
         self.waiting.is_due = true;
+        // A node that has been removed in the meantime is left to `observe_removed_node`.
         let Some(machine) = self.state.node(node) else { return };
 
         if machine.state.value == NodeStatus::Down {
+            // It can't report that its tasks have stopped, so their replacements stop waiting for that.
             self.lost_node(node);
         } else {
+            // Its agent resumes the work that was blocked while it was down.
             self.unblock(node);
         }
         if is_lost(Some(machine)) {
             self.end_tasks(node);
         }
 
+        // Evict the tasks that the node has become unsuitable for, and then adjust the global services on it.
         self.enforce(node);
         self.reconcile_node(node);
     }
@@ -108,7 +121,8 @@ impl RolloutRun<'_> {
         }
     }
 
-    /// Runs the orchestrators for the queued tasks and services. Returns whether any were queued.
+    /// Does the work of Swarm's orchestrators: it replaces the tasks that have ended, and reconciles the services
+    /// that have changed. Returns whether there were any.
     pub(super) fn orchestrate(&mut self) -> bool {
         if self.ended.is_empty() && self.changed.is_empty() {
             return false;
@@ -116,11 +130,15 @@ impl RolloutRun<'_> {
 
         for task in std::mem::take(&mut self.ended) {
             let record = &self.state.tasks[task as usize];
+            // The task may have been shut down or deleted since it was queued.
             if record.desired <= TaskState::Running && !record.is_deleted {
                 self.replace_ended_task(task);
             }
         }
 
+        // For speed, a simulation can leave out the services that don't change. Skip the random numbers that they
+        // would have drawn before each service and after the last one, so that ties are broken as in a full
+        // simulation.
         for service in std::mem::take(&mut self.changed) {
             let skipped_draws =
                 std::mem::take(&mut self.state.services[service as usize].skipped_draws);

@@ -76,12 +76,14 @@ impl RolloutRun<'_> {
         }
     }
 
-    /// Deletes the oldest spent tasks of a place that has more tasks than it may keep. Such a place
-    /// stays queued if it has several live tasks.
+    /// Trims the task history of one `place`, which is a slot of a replicated service or a node of a global one. If
+    /// it has more tasks than Swarm keeps, this deletes the oldest *spent* ones, which have ended or will never
+    /// start.
     fn reap_history(&mut self, service: u32, place: SlotOrNode) {
         let record = &self.state.services[service as usize];
         let tasks = record.places.get(&place).map_or(&[][..], Vec::as_slice);
         let limit = history_limit(&record.spec.task_template);
+        // All tasks of a removed service are deleted anyway, once they have stopped.
         let excess = if record.is_removed { 0 } else { tasks.len().saturating_sub(limit) };
 
         let all = |stage| {
@@ -89,9 +91,12 @@ impl RolloutRun<'_> {
             tasks.iter().copied().filter(move |&it| Stage::of(&records[it as usize]) == stage)
         };
         let spent: Vec<u32> = all(Stage::Spent).take(excess).collect();
-        // If there are enough spent tasks, the live ones that are newer than those do not count.
+        // Swarm goes through the tasks from the oldest, and stops once it has found enough spent ones. It only counts
+        // the live tasks that it has seen by then.
         let cutoff = if spent.len() == excess { spent.last() } else { None };
         let live = all(Stage::Live).filter(|it| cutoff.is_none_or(|last| it < last));
+        // With several live tasks, as during a `start-first` update, one may soon end. A place with too many tasks
+        // then stays queued for the next run.
         if excess == 0 || live.count() < 2 {
             self.reaper.places.remove(&(service, place));
         }

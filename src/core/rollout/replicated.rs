@@ -31,8 +31,10 @@ impl RolloutRun<'_> {
     /// Creates, updates and removes tasks so that a replicated service matches its spec.
     pub(super) fn reconcile_replicated(&mut self, service: u32) {
         let Scaling { mut kept, surplus, added, leftovers } = self.scaling(service);
+        // Slots are only missing if the simulation has reached its limit on tasks, which cuts it off.
         self.is_cut |= ((kept.len() + added.len()) as u64) < self.state.replicas(service);
 
+        // Swarm updates the slots in random order, except when it scales down, which has sorted them by priority.
         if surplus.is_empty() {
             self.choice.arrange(&mut kept);
         }
@@ -41,6 +43,7 @@ impl RolloutRun<'_> {
         for place in added {
             self.state.create(service, place, TaskState::Running);
         }
+        // These tasks have ended, and their slots stay empty.
         for task in leftovers {
             self.state.delete(task);
         }

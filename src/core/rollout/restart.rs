@@ -50,6 +50,8 @@ pub(super) struct Delay {
 impl RolloutRun<'_> {
     /// Shuts down a task, and creates its replacement if the restart policy allows it.
     pub(super) fn restart(&mut self, task: u32) {
+        // The task has ended while it was still waiting for its own start. `start_if_due` restarts it after that
+        // wait.
         if let Some(delay) = self.restarts.delays.get_mut(&task) {
             delay.is_over = true;
             return;
@@ -58,14 +60,17 @@ impl RolloutRun<'_> {
         let old = &self.state.tasks[task as usize];
         let service = old.service;
         let place = old.place;
+        // A task that is gone or was already told to stop needs no replacement, and neither does a removed service.
         if old.is_deleted || !old.is_wanted() || self.state.services[service as usize].is_removed {
             return;
         }
 
         self.state.set_desired_state(task, TaskState::Shutdown);
         if self.may_restart(task) {
+            // With the desired state `Ready`, the replacement is placed and prepared, but starts only after the
+            // delay.
             let new = self.state.create(service, place, TaskState::Ready);
-            self.charge(new);
+            self.count_attempt(new);
             let (wait, waits_for_old) = self.handover(task);
             self.delay(Some(task), new, wait, waits_for_old);
         }
@@ -82,7 +87,7 @@ impl RolloutRun<'_> {
     }
 
     /// Counts the creation of `task` as a restart, if its policy limits them.
-    fn charge(&mut self, task: u32) {
+    fn count_attempt(&mut self, task: u32) {
         if self.policy(task).and_then(attempt_limit).is_none() {
             return;
         }
@@ -121,12 +126,14 @@ impl RolloutRun<'_> {
         }
     }
 
-    /// Starts `task` after `delay` milliseconds. If `waits` is set, also waits for `old` to stop.
+    /// Starts `task` after `delay` milliseconds. If `waits` is set, it also waits for the `old` task to stop, but for
+    /// at most a minute, as Swarm does.
     pub(super) fn delay(&mut self, old: Option<u32>, task: u32, delay: u64, waits: bool) {
-        let before = self.restarts.delays.remove(&task);
+        let earlier_delay = self.restarts.delays.remove(&task);
         let runs = |old: &u32| !self.state.tasks[*old as usize].is_over();
         let old = old.filter(|it| waits && runs(it));
 
+        // The timers carry this token, so that those of an earlier delay are ignored.
         let turn = self.state.clock.turn();
         if let Some(old) = old {
             self.restarts.waiters.entry(old).or_default().push(task);
@@ -138,7 +145,8 @@ impl RolloutRun<'_> {
 
         let is_delay_over = delay == 0;
         let is_old_stopped = old.is_none();
-        let is_over = before.is_some_and(|it| it.is_over);
+        // If the task ended during an earlier delay, it must still be restarted after this one.
+        let is_over = earlier_delay.is_some_and(|it| it.is_over);
         self.restarts
             .delays
             .insert(task, Delay { turn, old, is_delay_over, is_old_stopped, is_over });
@@ -191,20 +199,24 @@ impl RolloutRun<'_> {
         self.restarts.charges.retain(|(owner, _), _| *owner != service);
     }
 
+    /// Starts a task that was held back, once its restart delay has passed and it has stopped waiting for the old
+    /// task.
     fn start_if_due(&mut self, task: u32) {
         let delay = self.restarts.delays.get(&task);
         let Some(delay) = delay.filter(|it| it.is_delay_over && it.is_old_stopped) else { return };
-        let is_over = delay.is_over;
+        let has_ended_while_waiting = delay.is_over;
         self.restarts.delays.remove(&task);
         self.state.changes.push_back(Notification::Started(task));
 
         let record = &self.state.tasks[task as usize];
         let is_job = self.state.services[record.service as usize].spec.mode.is_job();
         let wanted = if is_job { TaskState::Complete } else { TaskState::Running };
+        // States are ordered by a task's life. A later desired state, such as `Shutdown`, must not be undone.
         if record.desired < TaskState::Running {
             self.state.set_desired_state(task, wanted);
         }
-        if is_over && self.state.tasks[task as usize].desired <= wanted {
+        // Carry out the restart that was postponed, unless the task has been told to stop since.
+        if has_ended_while_waiting && self.state.tasks[task as usize].desired <= wanted {
             self.restart(task);
         }
     }

@@ -142,6 +142,8 @@ pub(super) struct RolloutRun<'a> {
 }
 
 impl<'a> RolloutRun<'a> {
+    /// Prepares a simulation that starts from the state `world`. Ties are broken by name, unless the caller sets
+    /// `choice`.
     pub(super) fn new(scenario: &'a Scenario<'a>, world: RolloutState<'a>) -> Self {
         Self {
             scenario,
@@ -206,13 +208,15 @@ impl<'a> RolloutRun<'a> {
         }
     }
 
-    /// Processes changes at the current instant until no component has work left.
+    /// Processes changes at the current instant until no component has work left, or until the simulation is cut off
+    /// at its limit on tasks or events.
     fn settle(&mut self) {
         loop {
             let had_changes = !self.state.changes.is_empty();
             while let Some(change) = self.state.changes.pop_front() {
                 self.observe(change);
             }
+            // As in Swarm, each change postpones the next run of the scheduler a little.
             if had_changes {
                 self.debounce();
             }
@@ -221,6 +225,7 @@ impl<'a> RolloutRun<'a> {
             if self.is_cut {
                 return;
             }
+            // The orchestrators and updaters can cause further changes, which need another round.
             if !self.react() && self.state.changes.is_empty() {
                 return;
             }
@@ -247,11 +252,13 @@ impl<'a> RolloutRun<'a> {
 
     /// Ends the simulation and returns its record.
     pub(super) fn finish(mut self) -> Timeline {
+        // A simulation that was cut off at its limit on tasks or events knows nothing about the time after that.
         let end = if self.is_cut { self.state.clock.now } else { self.scenario.until };
         let indexes = 0..self.state.services.len() as u32;
         let services = indexes.map(|index| self.take_course(index, end)).collect();
 
-        // In a settled cluster, skip copying the node names unless a global service needs them.
+        // `settled` is set if this is one of many simulations that each update a single service. For speed, those
+        // skip copying the node names, unless a global service needs them to name its tasks.
         let world = self.state;
         let nodes =
             if world.settled.is_none() || world.services.iter().any(RolloutService::is_on_nodes) {

@@ -130,21 +130,28 @@ fn longest_horizon(wanted: &[&ServiceSpec], tasks: &[Start], containers: &Contai
     horizons.max().unwrap_or_default()
 }
 
-/// Returns a duration that is long enough for a successful update of a service with `own` tasks.
-pub(super) fn horizon(spec: &ServiceSpec, own: u64, containers: &Containers) -> u64 {
+/// Returns how many milliseconds to simulate, so that a successful update of a service with `tasks` tasks can finish.
+/// This assumes the slowest case, in which the tasks are replaced one after another.
+pub(super) fn horizon(spec: &ServiceSpec, tasks: u64, containers: &Containers) -> u64 {
     let image = containers.of(&spec.name, &spec.task_template.container_spec.image);
     let config = spec.update_config.as_ref();
     let delay = config.map_or(0, |it| millis(it.delay));
     let monitor = config.map_or(0, |it| millis(it.monitor));
-    let work = image.fault.map_or(0, |it| it.after);
-    let times = [image.prepare, image.start, image.stop.min(PATIENCE), delay, work, SLOT_OVERHEAD];
-    let slot = times.into_iter().fold(0, u64::saturating_add);
+    // The time for which a container runs before it crashes or, as in a job, completes.
+    let lifetime = image.fault.map_or(0, |it| it.after);
+    // Swarm waits only for a limited time for an old task to stop.
+    let stop = image.stop.min(PATIENCE);
+    let times = [image.prepare, image.start, stop, delay, lifetime, SLOT_OVERHEAD];
+    let per_task = times.into_iter().fold(0, u64::saturating_add);
 
-    let own = match &spec.mode {
+    // A job runs all its tasks again, however many it has at the start.
+    let tasks = match &spec.mode {
         Mode::ReplicatedJob(it) => it.total_completions.or(it.max_concurrent).unwrap_or(1),
-        _ => own,
+        _ => tasks,
     };
-    slot.saturating_mul(own.saturating_add(1))
+    // Allow the time of one more task as a margin.
+    per_task
+        .saturating_mul(tasks.saturating_add(1))
         .saturating_add(monitor)
         .saturating_add(OBSERVATION_TIME)
 }
@@ -255,6 +262,7 @@ pub fn running<'s>(schedule: &'s Schedule) -> Vec<Start<'s>> {
             else {
                 continue;
             };
+            // A simulation has a limit on its number of tasks, and leaves out the rest.
             if tasks.len() == MOST_TASKS {
                 return tasks;
             }

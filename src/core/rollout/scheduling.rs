@@ -44,7 +44,10 @@ struct Group {
 }
 
 impl RolloutRun<'_> {
-    /// Adds a changed task to the scheduler's queues or removes it from them.
+    /// Adds a task that has become pending to the scheduler's queues, or removes one that has ended or was deleted.
+    ///
+    /// A task of a global service waits for its own node. Any other task joins a *group*, which has the pending tasks
+    /// of one version of a service, and is placed as a whole.
     pub(super) fn queue(&mut self, task: u32) {
         let record = &self.state.tasks[task as usize];
         let key = (record.service, record.version);
@@ -54,6 +57,7 @@ impl RolloutRun<'_> {
                 self.waiting.groups.remove(&key);
             }
             self.waiting.on_nodes.remove(&task);
+            // The task may have freed room for a pending one, so the scheduler must try again.
             self.waiting.is_due = true;
         } else if record.state == TaskState::Pending {
             if record.node.is_some() {
@@ -61,6 +65,7 @@ impl RolloutRun<'_> {
             } else {
                 let group = self.waiting.groups.entry(key).or_default();
                 if group.tasks.insert(task) {
+                    // The new task has no `no suitable node` message yet, so the next failure must write it again.
                     group.reported = None;
                 }
                 self.waiting.is_due = true;
@@ -90,6 +95,9 @@ impl RolloutRun<'_> {
         }
     }
 
+    /// Runs one pass of Swarm's scheduler. It first tries the tasks that are bound to a node, and then each *group*,
+    /// which has the other pending tasks of one version of a service. Swarm's order is random in both steps, so
+    /// `choice` picks it.
     fn schedule(&mut self) {
         let mut on_nodes: Vec<u32> = self.waiting.on_nodes.iter().copied().collect();
         self.choice.arrange(&mut on_nodes);
@@ -97,6 +105,7 @@ impl RolloutRun<'_> {
             self.place_on_node(task);
         }
 
+        // The groups are only tried again after a change that could let them fit.
         if std::mem::take(&mut self.waiting.is_due) {
             let mut groups: Vec<_> = self.waiting.groups.keys().copied().collect();
             self.choice.arrange(&mut groups);
@@ -107,13 +116,17 @@ impl RolloutRun<'_> {
         }
     }
 
+    /// Assigns a pending task of a global service to its node, if the scheduler's filters accept that node.
+    /// Otherwise, the task stays queued, and gets Swarm's message about the filter that refuses it.
     fn place_on_node(&mut self, task: u32) {
         let world = &mut self.state;
         let record = &world.tasks[task as usize];
+        // `at` is the node's current index, which a removed node lacks.
         let Some(at) = record.node.and_then(|node| world.nodes[node as usize].at) else { return };
         let demand = &world.versions[record.version as usize].demand;
         let live = &world.services[record.service as usize].live;
         if let Some(filter) = world.state.first_refusal(demand, live, at) {
+            // The message counts the refusing nodes, as in `insufficient resources on 1 node`.
             world.explain(task, &(FILTERS[filter].explain)(1).into());
             return;
         }

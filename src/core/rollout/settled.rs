@@ -237,8 +237,12 @@ impl<'a> Settled<'a> {
         run.finish()
     }
 
-    /// Returns the services to simulate for an update of `own`, and the count of random numbers to
-    /// skip after the last one.
+    /// Selects the services that must be simulated for an update of the one with the index `own`: that service, those
+    /// that can change by themselves, and those whose pending tasks may take the room that it frees.
+    ///
+    /// The others are left out for speed. To break ties as a full simulation would, the random numbers that they
+    /// would draw are skipped. Each selected service has the count to skip before it, and the second result is the
+    /// count after the last one.
     pub(super) fn simulated(
         &self,
         own: usize,
@@ -249,16 +253,17 @@ impl<'a> Settled<'a> {
         all.sort_unstable();
         all.dedup();
 
-        let mut done = 0;
+        // `skipped_draws[index]` is the total for all services before that index.
+        let mut counted = 0;
         let mut simulated = Vec::new();
         for service in all {
             simulated.push(SimulatedService {
                 service,
-                skipped_draws: self.skipped_draws[service] - done,
+                skipped_draws: self.skipped_draws[service] - counted,
             });
-            done = self.skipped_draws[service + 1];
+            counted = self.skipped_draws[service + 1];
         }
-        (simulated, self.skipped_draws[self.services.len()] - done)
+        (simulated, self.skipped_draws[self.services.len()] - counted)
     }
 }
 
@@ -278,7 +283,8 @@ impl SettledService<'_> {
         }
     }
 
-    /// Like [`Self::slots`], for a global service.
+    /// Returns the number of eligible nodes of a global service, if each has exactly one task, so that the
+    /// orchestrator has nothing to do. Returns `None` if a task is missing or must be removed.
     fn nodes(&self, cluster: &Cluster) -> Option<usize> {
         let mut slots = 0;
         for (node, at) in cluster.nodes.iter().zip(0..) {
@@ -290,6 +296,8 @@ impl SettledService<'_> {
             let is_paused = node.availability.value == Availability::Pause;
 
             match (is_allowed, is_paused, tasks) {
+                // An unsuitable node must have no task. A paused one keeps what it has, and gets no new or updated
+                // task.
                 (false, _, 0) | (true, true, _) => {}
                 (true, false, 1) => slots += 1,
                 _ => return None,

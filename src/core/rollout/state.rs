@@ -235,7 +235,9 @@ impl<'a> RolloutState<'a> {
         self.services[record.service as usize].status.get_or_insert(status);
     }
 
-    /// Adds a task that exists at the start.
+    /// Adds a task that exists at the start of the simulation, and returns its index. Its desired state is `Running`,
+    /// and its actual one is `state`. `slot` is ignored for a global service, whose tasks are identified by their
+    /// nodes.
     fn add_running(&mut self, service: u32, slot: u64, node: u32, state: TaskState) -> u32 {
         let is_on_nodes = self.services[service as usize].is_on_nodes();
         let place = if is_on_nodes { SlotOrNode::Node(node) } else { SlotOrNode::Slot(slot) };
@@ -244,6 +246,8 @@ impl<'a> RolloutState<'a> {
         self.starts.push((node, state));
 
         let owner = &mut self.services[service as usize];
+        // Add the task to the service's counts at time 0. It is *alive* if it has a node and has not ended, even if it
+        // is still starting.
         if self.tasks[task as usize].occupies() {
             owner.count_alive(true);
         }
@@ -447,6 +451,8 @@ impl RolloutState<'_> {
         task
     }
 
+    /// Sets the state that the managers want a task to reach, such as `Shutdown`. Records and announces the change,
+    /// if it is one.
     pub(super) fn set_desired_state(&mut self, task: u32, desired: TaskState) {
         let record = &mut self.tasks[task as usize];
         if record.desired == desired || record.is_deleted {
@@ -456,10 +462,10 @@ impl RolloutState<'_> {
         let before = record.desired;
         let service = record.service;
         record.desired = desired;
-        if before <= TaskState::Complete
-            && desired > TaskState::Complete
-            && let Some(held) = &record.held
-        {
+        // States are ordered by a task's life, so those after `Complete` include `Shutdown` and `Remove`.
+        let is_told_to_stop = before <= TaskState::Complete && desired > TaskState::Complete;
+        // The scheduler stops counting such a task on its node at once, but it keeps its resources until it has ended.
+        if is_told_to_stop && let Some(held) = &record.held {
             self.state.retire(held.node, &mut self.services[service as usize].live);
         }
 

@@ -163,9 +163,12 @@ impl RolloutRun<'_> {
         let Some(updater) = self.updaters.get_mut(&record.service) else { return };
         self.due.insert(record.service);
 
+        // A worker is one of the updater's `parallelism` concurrent jobs. Wake the one that waits for this task.
         if let Some(&worker) = updater.awaited.get(&task) {
             updater.ready.push_back(worker);
         }
+        // A task that this update has created counts as a failure if it ends, whatever its exit code is. With
+        // `failure_action: continue`, failures have no effect.
         if record.is_over()
             && updater.action != FailureAction::Continue
             && updater.created_tasks.contains_key(&task)
@@ -184,7 +187,12 @@ impl RolloutRun<'_> {
         has_progressed
     }
 
+    /// Does the next piece of work of a rolling update. Returns `false` if it has to wait for a task or a timer.
+    ///
+    /// The updater hands each slot to a *worker*, which is one of its `parallelism` concurrent jobs. When all slots
+    /// are done, it watches the new tasks for the `monitor` period.
     fn step(&mut self, updater: &mut Updater) -> bool {
+        // While the workers finish their last slots, failures stay queued for the `monitor` period that follows.
         if updater.phase != UpdatePhase::Finishing
             && let Some(task) = updater.failures.pop_front()
         {
@@ -192,6 +200,7 @@ impl RolloutRun<'_> {
             return true;
         }
 
+        // The task that this worker waits for has changed.
         if let Some(worker) = updater.ready.pop_front() {
             self.work(updater, worker);
             return true;
@@ -336,10 +345,12 @@ impl<'a> Updater<'a> {
         self.turn
     }
 
-    /// Counts a task that has failed at the time `now`, if it is still monitored. Returns the outcome
-    /// if that exceeds `max_failure_ratio`.
+    /// Counts a new task that has failed at the time `now`. If the failures then exceed `max_failure_ratio`, returns
+    /// how the `failure_action` ends the update.
     fn count_failure(&mut self, task: u32, now: u64) -> Option<UpdateEnd> {
+        // Only tasks of this update count. One that has no start time yet is taken to have started just now.
         let started = self.created_tasks.get(&task)?.unwrap_or(now);
+        // A task counts only once, and only if it fails within the `monitor` period after its start.
         let counts = now - started <= self.monitor && self.failed.insert(task);
         let is_tolerated = self.failed.len() as f32 / self.slots.len() as f32 <= self.ratio;
         if !counts || is_tolerated {
@@ -350,6 +361,7 @@ impl<'a> Updater<'a> {
             (FailureAction::Continue, _) => None,
             (FailureAction::Pause, _) => Some(UpdateEnd::Paused),
             (FailureAction::Rollback, false) => Some(UpdateEnd::RolledBack),
+            // A rollback is never rolled back itself.
             (FailureAction::Rollback, true) => Some(UpdateEnd::RollbackFailed),
         }
     }
