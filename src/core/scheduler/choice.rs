@@ -92,6 +92,7 @@ impl TieBreaker {
                 order
             }
             _ => {
+                // No shuffle is needed for a fixed order, or for fewer than two items.
                 self.pass(all);
                 if matches!(self, Self::Reverse) {
                     some.reverse();

@@ -178,6 +178,8 @@ fn volume_drivers(task: &TaskSpec) -> Vec<&str> {
         .collect()
 }
 
+/// Returns the sorted drivers of the networks that a task joins, which its node must have as plugins. `networks` has
+/// the known drivers. Any other network is one of Docker's predefined ones, or is assumed to be an overlay network.
 fn network_drivers<'a>(spec: &'a ServiceSpec, networks: &'a NetworkDrivers) -> Vec<&'a str> {
     let driver = |name: &str| match (networks.get(name), name) {
         (Some(driver), _) => driver.as_str(),
@@ -190,10 +192,12 @@ fn network_drivers<'a>(spec: &'a ServiceSpec, networks: &'a NetworkDrivers) -> V
     let attached = spec.task_template.networks.iter().map(|it| driver(&it.target));
     let endpoint = spec.endpoint_spec.as_ref();
     let has_ports = endpoint.is_some_and(|it| it.ports.iter().any(PortConfig::is_ingress));
-    // A port in the routing mesh attaches the task to the ingress network.
+    // A port in the routing mesh attaches the task to the ingress network, which is an overlay network.
+    // `endpoint_mode: dnsrr` can't use the mesh.
     let ingress = has_ports && endpoint.is_some_and(|it| it.mode != "dnsrr");
 
     let mut drivers: Vec<_> = attached.chain(ingress.then_some("overlay")).collect();
+    // A network that names no driver requires no plugin.
     drivers.retain(|it| !it.is_empty());
     drivers.sort_unstable();
     drivers.dedup();

@@ -95,7 +95,11 @@ pub(super) fn take<'a>(pools: &mut Vec<Pool<'a>>, wants: &[GenericDemand]) -> Ve
     taken
 }
 
-/// Releases the resources of a task. `names` is the value that [`take`] returned for it.
+/// Gives the generic resources of a task, such as GPUs, back to the `pools` of its node. `wants` are the task's
+/// requests, and `names` is the value that [`take`] returned for them.
+///
+/// A node offers each kind either by name or as a count. [`take`] removes a pool that is used up, so this creates it
+/// again if necessary.
 pub(super) fn give<'a>(
     pools: &mut Vec<Pool<'a>>,
     wants: &[GenericDemand<'a>],
@@ -109,6 +113,7 @@ pub(super) fn give<'a>(
         }
     }
 
+    // The named resources are back, so only the counted ones remain.
     for want in wants {
         let Some(count) = want.count.filter(|it| *it > 0) else { continue };
         let is_named = names.iter().any(|it| it.kind == want.kind);

@@ -204,15 +204,21 @@ impl<'g, 'a> TaskGroup<'g, 'a> {
         }
     }
 
-    /// Places the tasks. Uses a shortlist if `sampling` is given, and otherwise evaluates all
-    /// nodes, as Swarm does.
+    /// Places the pending tasks of the group, and counts the rejections for Swarm's `no suitable node` message.
+    ///
+    /// Without `sampling`, this evaluates all nodes, as Swarm does. With it, this considers only a shortlist of the
+    /// least loaded nodes, which is faster. `counts_ties` also records where Swarm could have chosen an equally good
+    /// node.
     pub(super) fn run(mut self, sampling: Option<Sampling>, counts_ties: bool) -> GroupResult<'a> {
         if sampling.is_some() {
-            // The order of all nodes matters only for Swarm's message, so it is computed on demand.
+            // The order of all nodes matters only for the message, so it is computed on demand. Skip the random
+            // numbers that it takes, so that later ties don't depend on that.
             let mut order = self.choice.clone();
             self.choice.pass(self.own.len());
             self.state.sort_by_tasks();
             self.fill(Vec::new(), sampling, counts_ties);
+            // Only tasks that stay pending get the message. If a node was accepted along the way, Swarm has reset its
+            // counts, and the rejections from its first look at all nodes are not in it.
             if self.left > 0 && !self.has_admitted {
                 self.count_last_refusals(&self.state.in_order(&mut order));
             }
@@ -224,13 +230,18 @@ impl<'g, 'a> TaskGroup<'g, 'a> {
         }
 
         self.live.update(&self.outcome.placed, &self.own);
+        // Pending tasks are retried often, so remember why the nodes reject them.
         if self.outcome.placed.is_empty() {
             self.state.cache_rejections(self.demand);
         }
         self.outcome
     }
 
-    /// Assigns the tasks to `nodes`, or to a shortlist if `sampling` is given.
+    /// Assigns the tasks to `nodes`. If `sampling` is given, `nodes` is empty, and a shortlist of the least loaded
+    /// nodes is used instead. `counts_ties` also records where Swarm could have chosen an equally good node.
+    ///
+    /// Placement preferences, such as `spread: node.labels.zone`, sort the nodes into a tree with one leaf for each
+    /// zone. Without them, all nodes form a single leaf.
     fn fill(&mut self, nodes: Vec<u32>, sampling: Option<Sampling>, counts_ties: bool) {
         if self.demand.preferences.is_empty() {
             let mut leaf = PreferenceLeaf::default();
@@ -238,7 +249,8 @@ impl<'g, 'a> TaskGroup<'g, 'a> {
                 .map_or(nodes, |mut it| self.shortlist(&self.filter_results.allowed, &mut it));
             leaf.place(self.size, self);
             if counts_ties {
-                leaf.record_ties(0, self);
+                let ties_in_other_leaves = 0;
+                leaf.record_ties(ties_in_other_leaves, self);
             }
         } else {
             let mut tree =
@@ -351,20 +363,28 @@ pub(super) enum Sampling {
 }
 
 impl TaskGroup<'_, '_> {
-    /// Returns how to build a shortlist of nodes, or `None` if all nodes must be evaluated.
+    /// Decides whether the tasks can be placed from a shortlist of the least loaded nodes, and which of several
+    /// equally good nodes go on it. Returns `None` if all nodes must be evaluated. `counts_ties` says that the caller
+    /// needs the number of equally good nodes.
     pub(super) fn sampling(&self, counts_ties: bool) -> Option<Sampling> {
+        let node_count = self.own.len();
+        // A shortlist saves work only if there are several nodes for each task.
+        if self.size > node_count as u64 / SPARSE {
+            return None;
+        }
         // Attaching a cluster volume on one node can change the result for all other nodes.
-        if self.size > self.own.len() as u64 / SPARSE || !self.demand.volumes.is_empty() {
+        if !self.demand.volumes.is_empty() {
             return None;
         }
 
-        let shuffled = if self.state.has_many_services {
+        let max_shuffled = if self.state.has_many_services {
             MAX_SHUFFLED_WITH_MANY_SERVICES
         } else {
             MAX_SHUFFLED
         };
         match &*self.choice {
-            TieBreaker::Random(_) if counts_ties || self.own.len() <= shuffled => None,
+            // A random sample can't count ties. A small swarm needs none, because all its nodes can be shuffled.
+            TieBreaker::Random(_) if counts_ties || node_count <= max_shuffled => None,
             TieBreaker::Random(numbers) => Some(Sampling::Any(numbers.clone())),
             _ if counts_ties => Some(Sampling::All),
             _ => Some(Sampling::First),
@@ -383,6 +403,8 @@ impl TaskGroup<'_, '_> {
             missing: self.size,
         };
 
+        // A *level* has the nodes with the same total number of tasks. Visit the least loaded first, until each task
+        // has a node that no later one can beat.
         let mut level = NodeSet::default();
         for nodes in self.state.load_index.ascending() {
             level.intersect(among, nodes);
@@ -392,6 +414,7 @@ impl TaskGroup<'_, '_> {
             }
         }
 
+        // A *rank* is a node's position in the order by name.
         shortlist.ranks.sort_unstable();
         if matches!(self.choice, TieBreaker::Reverse) {
             shortlist.ranks.reverse();
@@ -410,7 +433,11 @@ struct Shortlist<'s, 'g, 'a> {
 }
 
 impl Shortlist<'_, '_, '_> {
-    /// Visits nodes that all run the same total number of tasks.
+    /// Adds nodes with room to the shortlist, out of `nodes` that all run the same total number of tasks. `sampling`
+    /// says which of these equally loaded nodes to take.
+    ///
+    /// A *rank* is a node's position in the order by name. `missing` reaches 0 once each task has a node that no
+    /// busier one can beat.
     fn visit_level(&mut self, nodes: &mut NodeSet, sampling: &mut Sampling) {
         if let Sampling::Any(numbers) = sampling {
             // Sample only for a limited time. After that it is faster to take all remaining nodes,
@@ -427,6 +454,7 @@ impl Shortlist<'_, '_, '_> {
 
         for rank in nodes.ranks() {
             self.consider(rank);
+            // Counting ties and shuffling both need all remaining nodes, so only `First` can stop early.
             if self.missing == 0 && matches!(sampling, Sampling::First) {
                 return;
             }

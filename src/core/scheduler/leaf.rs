@@ -76,16 +76,19 @@ fn sort_best(ranks: &mut [Rank], count: usize) {
     ranks[..count].sort_unstable();
 }
 
-/// Sorts the nodes, and makes only those decisions between equal ones that can change the placement.
+/// Sorts the nodes from best to worst for the exhaustive search, which tries every way to break ties. Each decision
+/// multiplies its work, so this only decides which of the equally good nodes get tasks, and their order if that
+/// matters.
 fn arrange_ties(nodes: &mut [u32], group: &mut TaskGroup) {
     nodes.sort_by_key(|&node| group.key(node));
     let keys: Vec<NodeSortKey> = nodes.iter().map(|&node| group.key(node)).collect();
     let mut wanted = usize::try_from(group.size).unwrap_or(usize::MAX);
-    // If each selected node gets exactly one task, the order among them is irrelevant.
+    // If each selected node gets exactly one task, the order among them is irrelevant. That is certain if there are
+    // enough nodes, none has failures or tasks of the service, and no preference or cluster volume interferes.
     let gets_one_each = wanted <= nodes.len()
         && group.demand.preferences.is_empty()
         && group.demand.volumes.is_empty()
-        && keys.iter().all(|key| matches!(key, (0, 0, _)));
+        && keys.iter().all(|&(failures, own_tasks, _)| failures == 0 && own_tasks == 0);
 
     let mut start = 0;
     for equal_keys in keys.chunk_by(|one, other| one == other) {
@@ -153,8 +156,9 @@ impl PreferenceLeaf {
         }
     }
 
-    /// Records which nodes received more tasks than equally good nodes that still have capacity.
-    /// `others` is the number of such nodes in other leaves.
+    /// Records where Swarm could have chosen another node: which nodes of this leaf of the preference tree received
+    /// more tasks than equally good nodes that still have room. `others` is the number of such alternatives in other
+    /// leaves.
     pub(super) fn record_ties(&self, others: u32, group: &mut TaskGroup) {
         if others > 0 {
             for ranked in &self.ranked {
@@ -164,6 +168,8 @@ impl PreferenceLeaf {
             }
         }
 
+        // `ranked` has the best nodes, one for each task. `outside` counts those that were cut off although they tie
+        // with the worst of them, so they are alternatives to the last set only.
         let mut sets = self.ranked.chunk_by(|a, b| a.key == b.key).peekable();
         while let Some(equals) = sets.next() {
             let is_worst = sets.peek().is_none();

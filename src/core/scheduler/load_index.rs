@@ -56,9 +56,12 @@ impl LoadIndex {
 }
 
 impl State<'_> {
-    /// Updates the index of nodes by load. Clones of the state inherit the result.
+    /// Brings the index of the nodes by their number of tasks up to date. Clones of the state inherit the result. The
+    /// index identifies a node by its *rank*, which is its position in the order by name.
     pub(crate) fn sort_by_tasks(&mut self) {
         let load_index = &mut self.load_index;
+        // `listed` has the number of tasks under which each node is indexed. It is empty on first use, and after so
+        // many changes that rebuilding is cheaper.
         if load_index.listed.is_empty() {
             let listed = self.nodes.iter().map(|it| it.tasks).collect();
             *load_index = LoadIndex { listed, ..LoadIndex::default() };

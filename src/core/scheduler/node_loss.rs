@@ -68,7 +68,9 @@ pub enum PendingCause {
 }
 
 impl Waiting {
-    /// Takes the number of nodes that each filter has `refused`.
+    /// Explains why the replacement of a task stays pending. `refused` has the number of nodes that each of the
+    /// scheduler's filters rejected. `has_eligible_node` says whether any remaining node would suit the task if it
+    /// had room.
     fn new(refused: &RejectionCounts, has_eligible_node: bool) -> Self {
         let is_limited = refused[filters::MAX_REPLICAS] > 0;
         let lacks_resources = has_eligible_node && refused[filters::RESOURCES] > 0;
@@ -83,6 +85,7 @@ impl Waiting {
         } else if lacks_resources {
             PendingCause::Resources
         } else {
+            // This is the only other filter that can reject an eligible node.
             PendingCause::Volume
         };
         Self { message: no_suitable_node(refused), cause, lacks_resources, is_limited }
@@ -196,15 +199,20 @@ impl<'a> NodeLossSimulator<'a> {
         slots
     }
 
+    /// Adds to `next` what became of each new task of a service after a node was lost: its node, or the reason why it
+    /// stays pending. The keys are the index of the service and the slot.
     fn collect_replacements(&mut self, service: usize, next: &mut BTreeMap<(usize, u64), Next>) {
         let entry = &self.run.services[service];
         for NewTask { slot, held, .. } in &entry.placed {
+            // A task of a global service has no slot, and replaces nothing.
             next.extend(slot.map(|slot| ((service, slot), Next::On(held.node))));
         }
+        // `slots` has the tasks that found no node.
         if entry.slots.is_empty() {
             return;
         }
 
+        // A node is eligible if it passes the filters that don't depend on its load, such as constraints.
         let filter_results = self.run.state.filter_results(&entry.demand);
         let mut nodes = filter_results.first_failure.iter().zip(&self.run.state.lost);
         let has_eligible_node =
@@ -234,6 +242,8 @@ impl<'a> NodeLossSimulator<'a> {
         }
     }
 
+    /// Undoes what one simulated loss did to a service: it removes the tasks that were placed, brings back the
+    /// surplus ones that were shut down, and clears the pending ones. The affected nodes get their saved state again.
     fn reset(&mut self, service: usize) {
         let SchedulerService { live, placed, old, surplus, .. } = &mut self.run.services[service];
         let placed = std::mem::take(placed);
@@ -248,6 +258,7 @@ impl<'a> NodeLossSimulator<'a> {
             self.run.state.nodes[node as usize].clone_from(&self.nodes[node as usize]);
         }
 
+        // `own` has the cluster volumes and named resources of a task. Without any, no volume was attached.
         if placed.iter().any(|it| it.held.own.is_some()) {
             self.run.state.volumes.clone_from(&self.volumes);
         }
@@ -255,11 +266,13 @@ impl<'a> NodeLossSimulator<'a> {
     }
 }
 
-/// Whether a service may gain or lose tasks even if none of its nodes is lost. A loss frees no
-/// resources, so a task that every node rejects now stays pending.
+/// Whether a service may gain or lose tasks even if none of its nodes is lost. Such a service must be reconciled in
+/// full for every simulated loss.
 fn is_unsettled(run: &mut SchedulerRun, index: usize) -> bool {
     let SchedulerService { spec, demand, old, live, .. } = &run.services[index];
     let work = orchestrate::work(spec, demand, old, run.cluster, MAX_TASKS);
+    // A loss frees no resources, so missing replicas stay pending if every node rejects them already.
+    // `rejection_counts` returns `None` unless that is certain.
     if !work.slots.is_empty() {
         run.state.cache_rejections(demand);
         if run.state.rejection_counts(demand, live).is_none() {
@@ -269,8 +282,11 @@ fn is_unsettled(run: &mut SchedulerRun, index: usize) -> bool {
 
     let has_slots = !spec.mode.is_per_node();
     let mut taken = FxHashSet::default();
+    // A slot can have two live tasks, as during a `start-first` update. Losing one of them then needs no replacement.
     let is_double = |it: &ExistingTask| it.live && !taken.insert(it.slot);
+    // `work.nodes` has the nodes that lack their task of a global service.
+    let accepts_task = |&node: &u32| run.state.first_refusal(demand, live, node).is_none();
     !work.surplus.is_empty()
-        || work.nodes.iter().any(|&it| run.state.first_refusal(demand, live, it).is_none())
+        || work.nodes.iter().any(accepts_task)
         || (has_slots && old.iter().any(is_double))
 }

@@ -125,7 +125,11 @@ fn surplus(slots: &BTreeMap<u64, Slot>, old: &[ExistingTask], wanted: usize) -> 
     order.into_iter().skip(wanted).map(|(&number, _)| number).collect()
 }
 
+/// Returns the slots in which a replicated job starts tasks now, so that up to `at_once` run until `total` have
+/// completed. `old` has its existing tasks. New ones that exceed `room`, the limit of the simulation, are only
+/// counted.
 fn job(old: &[ExistingTask], at_once: u64, total: u64, room: u64) -> TaskChanges {
+    // A completed task stops counting toward the total if it is marked for shutdown or removal.
     let done = old.iter().filter(|it| it.state == TaskState::Complete && it.is_wanted());
     let running = old.iter().filter(|it| it.live).count() as u64;
     let todo = total.saturating_sub(done.count() as u64).saturating_sub(running);
@@ -133,6 +137,7 @@ fn job(old: &[ExistingTask], at_once: u64, total: u64, room: u64) -> TaskChanges
 
     let is_taken = |it: &&ExistingTask| it.live || it.state == TaskState::Complete;
     let taken: FxHashSet<u64> = old.iter().filter(is_taken).map(|it| it.slot).collect();
+    // Unlike those of a service, the slots of a job are numbered from 0.
     let free = (0..).filter(|it| !taken.contains(it));
     let planned = wanted.min(room);
     TaskChanges {

@@ -52,9 +52,11 @@ impl RejectionCache<'_> {
 }
 
 impl<'a> State<'a> {
-    /// Starts caching the filter results for `demand`, unless it uses cluster volumes.
+    /// Starts caching which filter rejects each node for tasks with this `demand`, so that retrying a pending task
+    /// only has to check the nodes that have changed. Does nothing if the demand is already cached.
     pub(crate) fn cache_rejections(&mut self, demand: &Demand<'a>) {
         let key = demand.fingerprint();
+        // Attaching a cluster volume on one node affects all others, so such results can't be cached by node.
         if !demand.volumes.is_empty() || self.rejection_cache.entries.contains_key(&key) {
             return;
         }
@@ -103,6 +105,7 @@ impl<'a> State<'a> {
             return None;
         }
 
+        // The key is only a hash, so the entry can belong to another demand.
         let key = demand.fingerprint();
         let entry = self
             .rejection_cache

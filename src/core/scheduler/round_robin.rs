@@ -20,11 +20,14 @@ pub(super) struct RoundRobin<'s, 'a> {
 }
 
 impl<'s, 'a> RoundRobin<'s, 'a> {
-    /// Returns `None` if the service needs the general algorithm.
+    /// Prepares the fast path that gives the tasks of a new service to the nodes in turn, starting with the least
+    /// loaded. Returns `None` if its result could differ from that of the general algorithm in `group`.
     pub(super) fn new(service: &'s SchedulerService<'a>, state: &State<'a>) -> Option<Self> {
         let demand = &service.demand;
+        // The tasks must be free to choose a node, and arrive together. Those of a job can also wait for one another.
         let is_one_group =
             service.nodes.is_empty() && !service.one_by_one && !service.spec.mode.is_job();
+        // Existing tasks, failures, preferences and cluster volumes all affect which node is next.
         let ranks_by_load = service.old.is_empty()
             && service.failures.is_empty()
             && demand.preferences.is_empty()

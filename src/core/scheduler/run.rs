@@ -137,10 +137,12 @@ impl<'a> SchedulerRun<'a> {
         }
     }
 
-    /// Creates and places the tasks of all services.
+    /// Creates and places the tasks of all services. `options.deploy` says whether the services of the deploy reach
+    /// the scheduler together, or one after another.
     pub(super) fn deploy(mut self, options: &Options) -> Self {
         let deployed = self.services.partition_point(|it| it.is_deployed);
-        // The pending tasks of running services were queued before the deploy.
+        // The list ends with the other services of the swarm. Their pending tasks were queued before the deploy, so
+        // they are placed first. `step` creates the missing tasks of some services, and then tries all pending ones.
         self.step(deployed..self.services.len());
         match options.deploy {
             Deploy::Together => self.step(0..deployed),
@@ -148,8 +150,9 @@ impl<'a> SchedulerRun<'a> {
                 (0..deployed).for_each(|it| self.step(it..it + 1));
             }
             Deploy::Sequential => {
-                // Nothing is freed here, so pending tasks stay pending. One retry at the end is
-                // enough to update their messages.
+                // With many services, retrying all pending tasks after each one is too slow, so they are set aside.
+                // Nothing is freed here, so they stay pending, and one retry at the end is enough to update their
+                // messages.
                 let mut aside = Vec::new();
                 for index in 0..deployed {
                     aside.extend(std::mem::take(&mut self.waiting));
@@ -213,9 +216,11 @@ impl<'a> SchedulerRun<'a> {
         self.set_pending(index, work.slots, work.nodes);
     }
 
-    /// Sets the slots and nodes for which a service has pending tasks.
+    /// Replaces the pending tasks of the service with this index, and updates the scheduler's queues. `slots` has the
+    /// slots of its replicas in ascending order, and `nodes` has the nodes that lack its task if it is global.
     pub(super) fn set_pending(&mut self, index: usize, mut slots: Vec<u64>, nodes: Vec<u32>) {
         let rank = self.ranks[index];
+        // Each kind of task has a queue, which identifies a service by its position in the order by name.
         for (waiting, is_done) in
             [(&mut self.waiting, slots.is_empty()), (&mut self.waiting_on_nodes, nodes.is_empty())]
         {
@@ -226,6 +231,7 @@ impl<'a> SchedulerRun<'a> {
             };
         }
 
+        // Slots are popped from the end as tasks are placed, and the lowest must be filled first.
         slots.reverse();
         let service = &mut self.services[index];
         service.slots = slots;
@@ -467,7 +473,10 @@ impl<'a> SchedulerService<'a> {
         fits
     }
 
-    /// Runs one pass over the pending slots. Returns whether any task found a node.
+    /// Tries once to place the pending replicas of the service, and returns whether any found a node.
+    ///
+    /// Swarm places them together, unless they arrive `one_by_one`, as in a rolling update. `counts_ties` records for
+    /// each task how many other nodes were equally good.
     fn place_group(
         &mut self,
         state: &mut State<'a>,
@@ -480,13 +489,13 @@ impl<'a> SchedulerService<'a> {
 
         self.refused = outcome.refused;
         self.placed.reserve(outcome.placed.len());
-        let moved = !outcome.placed.is_empty();
+        let has_placed_any = !outcome.placed.is_empty();
         for held in std::mem::take(&mut outcome.placed) {
             // If tasks arrive one by one, the next task can even out a tie.
             let ties = if self.one_by_one { 0 } else { outcome.ties(held.node) };
             self.placed.push(NewTask { slot: self.slots.pop(), held, ties });
         }
-        moved
+        has_placed_any
     }
 
     /// Builds the result for this service, which lists its existing, new and pending tasks, each with its fate.

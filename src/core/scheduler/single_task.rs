@@ -100,6 +100,8 @@ struct BranchSearch<'b, 's, 'a> {
 }
 
 impl FillLeaves for BranchSearch<'_, '_, '_> {
+    /// Looks for the best node for the single task in one `branch` of the preference tree, such as one zone. Returns
+    /// the number of tasks that the branch takes, which is 0 or 1.
     fn fill(&mut self, branch: usize, _: u64) -> u64 {
         // The only task has already been placed.
         if self.search.best_node.is_some() {
@@ -107,6 +109,7 @@ impl FillLeaves for BranchSearch<'_, '_, '_> {
         }
 
         let leaf = &self.shape.branches[branch];
+        // If few nodes run the service, the best one is likely among the least loaded, so the search can stop early.
         if self.is_sparse {
             self.search
                 .visit_least_loaded(&leaf.among(&self.search.filter_results.allowed), self.live);
@@ -116,6 +119,8 @@ impl FillLeaves for BranchSearch<'_, '_, '_> {
         }
 
         let found = self.search.best_node.is_some();
+        // Nodes on which the service often fails are skipped. If nothing else was found, Swarm might use one of them,
+        // so the general algorithm has to decide.
         self.is_certain &= found || !self.search.has_skipped_failing;
         u64::from(found)
     }

@@ -45,10 +45,11 @@ impl PreferenceTree {
         spread(shape, tasks, wanted, &mut GroupFill { shape, leaves, sampling, group });
     }
 
-    /// Records which nodes received more tasks than equally good nodes, either in the same leaf or
-    /// in an equally good branch.
+    /// Records where Swarm could have chosen another node: which nodes received more tasks than equally good ones.
+    /// Those can be in the same leaf of the preference tree, such as one zone, or in a branch that was equally good.
     pub(super) fn record_ties(&self, group: &mut TaskGroup) {
-        // Children come after their parents.
+        // Sum the new tasks and the nodes with room for each branch. Children come after their parents, so go
+        // backwards.
         let mut gains = vec![PlacementTotals::default(); self.leaves.len()];
         for (at, leaf) in self.leaves.iter().enumerate().rev() {
             let own = leaf.gain(group);
@@ -56,7 +57,9 @@ impl PreferenceTree {
             gains[at] = children.fold(own, PlacementTotals::plus);
         }
 
-        let mut behind = vec![0; self.leaves.len()];
+        // A sibling that started with as many tasks as a branch, but received fewer, could have been chosen instead.
+        // Count its nodes with room. A branch inherits its parent's count if that is larger.
+        let mut alternatives = vec![0; self.leaves.len()];
         for (at, leaf) in self.leaves.iter().enumerate() {
             let children = &self.shape.branches[at].children;
             for &child in children {
@@ -65,9 +68,9 @@ impl PreferenceTree {
                         && gains[sibling].tasks < gains[child].tasks
                 });
                 let others: u32 = equals.map(|&it| gains[it].with_room).sum();
-                behind[child] = others.max(behind[at]);
+                alternatives[child] = others.max(alternatives[at]);
             }
-            leaf.record_ties(behind[at], group);
+            leaf.record_ties(alternatives[at], group);
         }
     }
 }

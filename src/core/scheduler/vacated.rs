@@ -14,7 +14,8 @@ pub(crate) struct VacatedNodes<'a> {
 }
 
 impl<'a> VacatedNodes<'a> {
-    /// Releases the tasks in `gone`, each of which must have been placed with `demand`.
+    /// Previews the nodes of the tasks in `gone` as they will be once those have stopped, without changing `state`.
+    /// Each task must have been placed with `demand`.
     pub(crate) fn of(
         state: &'a State<'a>,
         demand: &Demand<'a>,
@@ -24,6 +25,7 @@ impl<'a> VacatedNodes<'a> {
         let nodes = gone.chunk_by(|a, b| a.node == b.node).map(|tasks| {
             let mut node = state.nodes[tasks[0].node as usize].clone();
             for task in tasks {
+                // A task also returns the named resources that it was assigned, such as particular GPUs.
                 node.give(demand, task.own.as_deref().map_or(&[], |it| &it.names));
             }
             (tasks[0].node, node)

@@ -26,6 +26,8 @@ pub(super) const FILTER: Filter = Filter {
     changes: true,
 };
 
+/// Lists each resource of which a node has less free than a task reserves, to explain why the filter rejects it. A
+/// node whose CPUs or memory are unknown never lacks them.
 fn lacks(demand: &Demand, candidate: &Candidate) -> Vec<UnmetNodeRequirement> {
     let mut lacks = Vec::new();
     if let Some(free) = candidate.node.nano_cpus.filter(|free| demand.nano_cpus > *free) {

@@ -178,6 +178,8 @@ fn nodes_that_can_fill_up<'a>(
 }
 
 impl<'s, 'a> Competitor<'s, 'a> {
+    /// Describes the tasks with which a service competes for room. `scope` says whether only its missing tasks count,
+    /// or also a replacement for each running one.
     fn new(service: &'s SchedulerService<'a>, scope: TaskScope) -> Self {
         let missing = service.pending() as u64;
         let all = missing + service.live.all().map(|(_, count)| u64::from(count)).sum::<u64>();
@@ -189,6 +191,8 @@ impl<'s, 'a> Competitor<'s, 'a> {
                 TaskScope::All => all,
             },
             is_global: service.spec.mode.is_per_node(),
+            // With `max_replicas_per_node: 2`, five other tasks can close at most two nodes to a task. A limit of 0
+            // means that there is none.
             nodes_at_limit: other_tasks
                 .checked_div(service.demand.max_replicas)
                 .unwrap_or_default(),

@@ -32,12 +32,15 @@ impl SearchSpace<'_> {
             && self.active_services().map(SchedulerService::pending).sum::<usize>() <= MAX_TASKS
     }
 
-    /// Returns trials that cover every possible outcome, or `None` if that takes too long.
+    /// Tries the orders of the services and the choices between equally good nodes, and returns results that cover
+    /// every possible outcome. Returns `None` if the deploy is too large, or the search takes too many steps.
     pub(super) fn all_outcomes(&self) -> Option<Vec<TrialResult>> {
         if !self.is_small() {
             return None;
         }
 
+        // Interchangeable nodes share a *class*, the index of the first of them, so that placements which only swap
+        // them are searched once. Entries beyond the last node keep `usize::MAX`. No service has tasks yet.
         let mut loads = [(usize::MAX, [None; MAX_SERVICES]); MAX_NODES];
         for (node, (class, _)) in loads.iter_mut().enumerate().take(self.state.nodes.len()) {
             *class = (0..node).find(|&other| self.are_interchangeable(node, other)).unwrap_or(node);
@@ -53,7 +56,8 @@ impl SearchSpace<'_> {
         Some(search.outcomes)
     }
 
-    /// Whether no active service can tell two nodes apart.
+    /// Whether two nodes are alike for every service that gets new tasks, so that swapping their tasks changes
+    /// nothing.
     fn are_interchangeable(&self, one: usize, other: usize) -> bool {
         let capacity = |node: usize| {
             let node = &self.state.nodes[node];
@@ -65,6 +69,7 @@ impl SearchSpace<'_> {
                 let refusal = self.state.first_refusal(demand, live, node);
                 (refusal, live.on(node), nodes.contains(&node), failures.get(&node))
             };
+            // These three depend on properties of the nodes that aren't compared here, so assume that they differ.
             demand.preferences.is_empty()
                 && demand.generic.is_empty()
                 && demand.volumes.is_empty()
@@ -133,7 +138,8 @@ impl<'a> ExhaustiveSearch<'_, 'a> {
         Some(())
     }
 
-    /// Adds the new tasks of a service to `loads`. Returns `None` if the result was reached before.
+    /// Returns `loads`, the numbers of new tasks on each node, with those of the `service` with this `index` added.
+    /// Returns `None` if the search has reached an equivalent placement before, and so can skip this one.
     fn visit(
         &mut self,
         loads: &NodeLoads,
@@ -151,6 +157,8 @@ impl<'a> ExhaustiveSearch<'_, 'a> {
             tasks[column] = Some(count);
         }
 
+        // Each entry starts with the class of its node, so sorting makes placements equal that only swap
+        // interchangeable nodes.
         let mut sorted = loads;
         sorted.sort_unstable();
         self.visited.insert(sorted).then_some(loads)

@@ -77,7 +77,8 @@ pub(crate) struct SearchSpace<'a> {
 }
 
 impl<'a> SearchSpace<'a> {
-    /// Prepares a search. `positions` has an entry for each of the `specs`.
+    /// Prepares to search the orders in which Docker can create the services of a deploy. Their missing tasks are
+    /// queued, but not yet placed. `positions` says for each of the `specs` when its stack is deployed.
     pub(crate) fn new(
         specs: &[&'a ServiceSpec],
         positions: &'a [DeployPosition],
@@ -87,12 +88,15 @@ impl<'a> SearchSpace<'a> {
         let empty = EmptyCluster::for_services(cluster, specs, options);
         let SchedulerRun { state, mut services, .. } =
             SchedulerRun::new(specs, empty, options, TieBreaker::ByName).queue_tasks();
+        // Drop the swarm's other services, which follow. Their tasks remain in `state`.
         services.truncate(specs.len());
 
+        // Only the order of the services with new tasks can matter.
         let mut active: Vec<_> =
             (0..specs.len()).filter(|&it| services[it].pending() > 0).collect();
         if options.deploy == Deploy::Together {
-            // This is the order of `schedule`: global services first, and then by name.
+            // Start from the order of `schedule`: global services, whose tasks wait for `nodes`, and then the rest by
+            // name.
             active.sort_by_key(|&it| (services[it].nodes.is_empty(), &specs[it].name));
         }
         Self { state, services, positions, active }

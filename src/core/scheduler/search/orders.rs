@@ -66,8 +66,11 @@ impl SearchSpace<'_> {
         order
     }
 
-    /// Turns any order into a possible one: the services of a stack are adjacent, and the stacks of
-    /// a sequence keep their order.
+    /// Rearranges an `order` of service indexes into one that can really happen, in which each stack is deployed as a
+    /// whole.
+    ///
+    /// A *sequence* is a set of stacks whose order is known, as when one script deploys them. Those keep their order,
+    /// but stacks of different sequences can be interleaved in any way.
     fn grouped_by_stack(&self, mut order: Vec<usize>) -> Vec<usize> {
         // If one script deploys all stacks, their order is fixed.
         if self.positions.windows(2).all(|pair| pair[0].sequence == pair[1].sequence) {
@@ -76,7 +79,7 @@ impl SearchSpace<'_> {
         }
 
         let mut sequences: BTreeMap<usize, BTreeSet<usize>> = BTreeMap::new();
-        // Each stack earns its sequence one turn, at the position of its first service.
+        // Each stack earns its sequence one turn, at the position of its first service in `order`.
         let mut turns = Vec::new();
         for position in order.iter().map(|&index| self.positions[index]) {
             if sequences.entry(position.sequence).or_default().insert(position.stack) {
@@ -84,10 +87,12 @@ impl SearchSpace<'_> {
             }
         }
 
+        // Each turn goes to the earliest stack of its sequence that has had none.
         let stacks = turns.iter().filter_map(|sequence| sequences.get_mut(sequence)?.pop_first());
         let turn_of_stack: BTreeMap<usize, usize> = stacks.zip(0..).collect();
         order.sort_by_cached_key(|&index| {
             let position = self.positions[index];
+            // Services that are scaled up after all deploys come last.
             (position.is_after_all(), turn_of_stack[&position.stack])
         });
         order

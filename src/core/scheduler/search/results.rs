@@ -203,14 +203,18 @@ impl PlacementSearch {
         unbeaten
     }
 
-    /// Returns the indexes of the services whose tasks stay pending only by chance.
+    /// Returns the indexes of the services whose tasks stay pending only by chance: the swarm has room for them, but
+    /// an unlucky order of the services or choice of nodes wastes it.
     pub fn services_at_risk(&self) -> &BTreeSet<usize> {
         self.services_at_risk.get_or_init(|| {
+            // These are the best outcomes, in which no service can gain without another one losing. A task that is
+            // pending in one of them lacks room, and not luck.
             let unbeaten = self.unbeaten_results();
             let without_room: BTreeSet<usize> =
                 unbeaten.iter().flat_map(|result| result.pending_services()).collect();
 
-            // If services compete for too little room, the rest of their stack has the same problem.
+            // If those outcomes differ for a service, it competes with others for too little room. The rest of its
+            // stack then has the same problem.
             let competing = without_room.iter().filter(|&&index| {
                 unbeaten.iter().any(|it| it.pending_of(index) != unbeaten[0].pending_of(index))
             });
@@ -246,9 +250,12 @@ impl PlacementSearch {
         !self.results[self.best].trial.breaks_ties_by_name() || !failure.trial.breaks_ties_by_name()
     }
 
-    /// Compares the best trial with the worst one that harms a service whose index `is_relevant`.
+    /// Returns a good and a bad order of the services, as evidence that the deploy depends on luck. Returns `None`
+    /// unless some tried order leaves more tasks pending than the best one, and harms a service whose index
+    /// `is_relevant`.
     pub fn order_matters(&self, is_relevant: &dyn Fn(usize) -> bool) -> Option<OrderMatters> {
         let best = self.results.get(self.best)?;
+        // An order harms a service only if another one leaves fewer of its tasks pending.
         let is_harmed = |&(index, tasks): &(usize, usize)| {
             is_relevant(index) && self.results.iter().any(|other| other.pending_of(index) < tasks)
         };
