@@ -49,12 +49,14 @@ impl Redactions {
         self.private.as_ref().is_some_and(|it| it.withheld.has_file(file))
     }
 
-    /// Extends the spans in the env files that Git ignores to all their values. The secrets in them become `values`.
+    /// Masks every value in the env files that Git ignores, such as a local `.env`, and not only their secrets.
     fn with_ignored_values(mut self, sources: &Sources) -> Self {
         for (file, source) in sources.all() {
             if !self.is_ignored_file(file) {
                 continue;
             }
+            // The spans of this file are about to cover harmless values too. Save the text of its secrets first,
+            // because only those are masked in other places.
             let secrets = self.spans.iter().filter(|it| it.source == file);
             self.values
                 .extend(secrets.filter_map(|it| source.text.get(it.range())).map(str::to_owned));
@@ -106,22 +108,24 @@ impl StackSecrets {
     }
 }
 
-/// Finds what to mask in a file that is neither a stack file nor an env file. Even an inventory can have secrets, if it
-/// was copied from another tool.
+/// Finds what to mask in a file that a report may quote, other than a stack file or an env file. That can be a deploy
+/// script, a config, or a list of nodes that was copied from another tool with its passwords.
 pub fn in_quoted_file(source: SourceId, sources: &Sources) -> Redactions {
     static FOUND: Memo<Vec<Range<usize>>> = Memo::new();
 
     let text = &sources.get(source).text;
-    // The answers of an Engine are large, and a snapshot has lost its secrets already.
+    // Skip JSON from the Engine API. It is large, and in a saved snapshot the secrets are already hashed.
     if text.trim_start().starts_with(['{', '[']) && text.contains("\"Spec\"") {
         return Redactions::default();
     }
 
+    // Neither `use_password: true` nor `secrets: [api_key]` gives a secret away.
     let is_setting = |value: &Range<usize>| {
         matches!(&text[value.clone()], "true" | "false")
             || text[..value.start].trim_end().ends_with("secrets:")
     };
     let ranges = FOUND.of(text.as_bytes(), || {
+        // `suspects` finds values after a name such as `password`, and `shapes` recognizes tokens by their format.
         let suspects = secret::suspects(text).into_iter().filter(|it| !is_setting(it));
         suspects.map(|it| whole_scalar(text, it)).chain(secret::shapes(text)).collect()
     });
@@ -191,10 +195,12 @@ impl Resolved {
         found
     }
 
+    /// Returns the credentials in a variable, label or command whose `${NAME}` references have been filled in.
     fn secrets(&self) -> Vec<&str> {
         match self {
             Self::Named { name, value, context } => {
                 let text = secret::Text { name: Some(name), value, context: *context };
+                // `shapes` adds what is recognizable by its format alone, such as a password in a URL.
                 let ranges = secret::in_deployed(&text).into_iter().chain(secret::shapes(value));
                 ranges.filter_map(|it| value.get(it)).collect()
             }
@@ -222,21 +228,27 @@ struct ScannedFile {
 }
 
 impl ScannedFile {
-    /// Returns the byte ranges that may be secrets, given the `whole` text of the file.
+    /// Returns the byte ranges that may be secrets in the `whole` text of a stack file. This searches the raw text, so
+    /// it also works on a file that doesn't parse.
     fn search(&self, whole: &str) -> Vec<Range<usize>> {
+        // Only the part that a report can show needs masking.
         let shown = self.shown.as_ref().map_or(0..whole.len(), |it| within(whole, it));
         let start = shown.start;
         let text = &whole[shown];
 
+        // Start with the values after a name such as `password`, and the tokens that have a known format.
         let mut found = secret::suspects(text);
         found.extend(secret::shapes(text));
+        // The stack has errors, so the checks of its parsed values may have missed a secret.
         if self.is_misread {
             found.extend(inline_secrets_by_line(text));
             let leaks = exposure::in_file(self.source, text, Section::Config);
+            // A declaration such as `secrets: [api_key]` only names a secret, and stays readable.
             found.extend(
                 leaks.iter().map(|it| it.span.range()).filter(|it| !is_declaration(text, it)),
             );
         }
+        // A command that could not be parsed may still have a password among its arguments.
         if self.is_unread {
             found.extend(secret::in_commands(text));
         }
@@ -400,8 +412,10 @@ impl MaskingClues {
         secrets
     }
 
-    /// Returns the secrets that are masked wherever they appear. A value that is only suspected, as some of the
-    /// `masked` spans are, must look generated.
+    /// Chooses the secrets to search all files for, so that their copies are masked too.
+    ///
+    /// `masked` has every span that is masked so far, including mere suspects. `self.spans` has the detected secrets,
+    /// and `values` the secret values of variables.
     fn searched_secrets<'a>(
         &self,
         sources: &'a Sources,
@@ -410,19 +424,25 @@ impl MaskingClues {
     ) -> BTreeSet<&'a str> {
         let text = |span: &Span| sources.get(span.source).text.get(span.range());
         let values = values.iter().map(String::as_str);
-        // A large config must not use up the limit before the secrets of the stack itself have been taken.
-        let (own, quoted): (Vec<&Span>, Vec<_>) =
-            masked.iter().partition(|it| self.is_own_file(it.source));
-        let generated =
-            own.into_iter().filter_map(text).chain(values.clone()).filter(|it| is_unmistakable(it));
-        let in_quoted_files = quoted.into_iter().filter_map(text).filter(|it| is_unmistakable(it));
 
+        // A text that can't be a name or a word, such as `Pq7Zr4Lm`, is searched for even if it is only a suspect.
+        let (in_stack, elsewhere): (Vec<&Span>, Vec<_>) =
+            masked.iter().partition(|it| self.is_own_file(it.source));
+        let generated = in_stack.into_iter().filter_map(text).chain(values.clone());
+        let generated = generated.filter(|it| is_unmistakable(it));
+        let in_other_files =
+            elsewhere.into_iter().filter_map(text).filter(|it| is_unmistakable(it));
+
+        // A plainer text must be a detected secret. A common word such as `postgres`, or a part of the stack's names
+        // and images, is left out: masking it everywhere would reveal that it is the password.
         let detected: BTreeSet<_> =
             self.spans.iter().filter_map(text).chain(values).take(MAX_SEARCHED_SECRETS).collect();
-        let others = detected.into_iter().filter(|it| {
+        let plain = detected.into_iter().filter(|it| {
             !is_unmistakable(it) && secret::is_distinctive(it) && !self.names.contains(it)
         });
-        generated.chain(others).chain(in_quoted_files).take(MAX_SEARCHED_SECRETS).collect()
+
+        // Other files come last, so that a large config can't use up the limit before the stack's own secrets.
+        generated.chain(plain).chain(in_other_files).take(MAX_SEARCHED_SECRETS).collect()
     }
 
     /// Whether a source is a stack file or an env file.
@@ -505,7 +525,8 @@ fn is_secret_property(key: &str) -> bool {
     KEYS.contains(&key) || key.starts_with("x-")
 }
 
-/// Values under `secrets` that do not describe a secret. They are most likely the secret itself.
+/// Returns the values under the top-level `secrets` that are not settings such as `file` or `external`. They are most
+/// likely the secret itself, as in `db_password: hunter2` or `db_password: {value: hunter2}`.
 fn inline_secrets(root: &Node) -> Vec<Span> {
     let secrets = root.as_map().and_then(|it| it.get("secrets")?.as_map());
     let mut found = Vec::new();
@@ -513,11 +534,11 @@ fn inline_secrets(root: &Node) -> Vec<Span> {
         match &entry.node.value {
             Value::Null => {}
             Value::Map(map) => {
-                let own = map
+                let unknown_keys = map
                     .entries
                     .iter()
                     .filter(|it| !is_secret_property(&it.key.text) && !it.node.is_null());
-                found.extend(own.map(|it| it.node.span()));
+                found.extend(unknown_keys.map(|it| it.node.span()));
             }
             _ => found.push(entry.node.span()),
         }
@@ -614,11 +635,12 @@ fn is_harmless(kind: &StackProblemDetails) -> bool {
     )
 }
 
-/// Finds the occurrences of secrets in all files.
+/// Finds the occurrences of secret `texts` in all files. `should_mask` takes the text of a file and the range of a
+/// match, and can reject a coincidence, such as the password `harbor` in `/srv/harbor`.
 fn occurrences(
     sources: &Sources,
     texts: &BTreeSet<&str>,
-    counts: fn(&str, Range<usize>) -> bool,
+    should_mask: fn(&str, Range<usize>) -> bool,
 ) -> Vec<Span> {
     if texts.is_empty() {
         return Vec::new();
@@ -628,23 +650,28 @@ fn occurrences(
         return Vec::new();
     };
     let found = sources.all().flat_map(|(id, source)| {
-        let matches = finder.find_iter(&source.text).filter(|it| counts(&source.text, it.range()));
+        let matches =
+            finder.find_iter(&source.text).filter(|it| should_mask(&source.text, it.range()));
         matches.map(move |it| Span::new(id, it.start(), it.end()))
     });
     found.collect()
 }
 
-/// Returns where the lines `NAME=value` of a file give one of the `secrets` to a variable. A value that two variables have may be
-/// a name too.
+/// Returns the byte ranges of the values that are among the `secrets`, in a file with lines such as `NAME="value"`.
+///
+/// A value that is assigned twice is left out, because it may also be a name, as with `DB_USER=shop` and
+/// `DB_PASSWORD=shop`.
 fn assignments(text: &str, secrets: &BTreeSet<&str>) -> Vec<Range<usize>> {
     let mut found = BTreeMap::new();
     let mut start = 0;
     for line in text.split_inclusive('\n') {
+        // Drop a trailing comment and the closing quote, so that the text ends with the value.
         let assigned =
             line.split(" #").next().unwrap_or(line).trim_end().trim_end_matches(['"', '\'']);
         let value = assigned.split_once('=').map(|(_, it)| it.trim_start_matches(['"', '\'']));
         if let Some(value) = value.filter(|it| secrets.contains(it)) {
             let end = start + assigned.len();
+            // `None` marks a value that has been seen before.
             found.entry(value).and_modify(|it| *it = None).or_insert(Some(end - value.len()..end));
         }
         start += line.len();

@@ -209,6 +209,7 @@ impl Snapshot {
         hide::in_task_errors(services, self.tasks.as_deref_mut().unwrap_or_default(), private);
     }
 
+    /// Replaces possible secrets, such as the values of `environment`, with their hashes, unless that is already done.
     fn with_hashes(mut self, hashing: Hashing) -> Self {
         if self.hashed {
             return self;
@@ -224,7 +225,8 @@ impl Snapshot {
             &mut self.configs,
         ];
         lists.into_iter().flatten().flatten().for_each(|it| hashing.hide(it));
-        // The labels of nodes and of the Engine are no free text.
+        // `private` also hashes any text that is not known to be public. It doesn't apply to the labels of nodes and
+        // of the Engine, which placement constraints are matched against.
         let of_nodes = Hashing { private: None, ..hashing };
         self.nodes.iter_mut().flatten().chain([&mut self.info]).for_each(|it| of_nodes.hide(it));
         self

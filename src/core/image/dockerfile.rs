@@ -77,12 +77,15 @@ pub fn read(
 }
 
 impl Stage {
-    /// Starts a stage from the arguments of `FROM`.
+    /// Starts a build stage from the arguments of `FROM`, such as `--platform=linux/amd64 node:22 AS build`.
     fn from(arguments: &str, earlier: &[Self], globals: &DockerfileVariables) -> Self {
         let mut words = arguments.split_whitespace().filter(|it| !it.starts_with("--"));
+        // The base is empty if it has a variable whose value is unknown.
         let base = words.next().and_then(|it| expand(it, globals)).unwrap_or_default();
+        // The name follows the word `AS`.
         let name = words.nth(1).unwrap_or_default().to_owned();
 
+        // `FROM build` inherits the settings of that stage. An unknown base must not match a stage without a name.
         let is_base = |it: &&Self| !base.is_empty() && it.name.eq_ignore_ascii_case(&base);
         if let Some(stage) = earlier.iter().find(is_base) {
             let inherits_check = stage.config.healthcheck.is_some();
@@ -90,7 +93,7 @@ impl Stage {
         }
 
         let config = ImageConfig {
-            // A shell can come with any `COPY`, under another name.
+            // Any `COPY` can bring a shell under another name, so `sh` is never known to be absent.
             absent_programs: absent_programs(&base).into_iter().filter(|it| *it != "sh").collect(),
             base: (base != "scratch").then_some(base),
             ..Default::default()
@@ -186,19 +189,23 @@ fn command_items(arguments: &str) -> Vec<String> {
         .unwrap_or_else(|_| ["/bin/sh", "-c", arguments].map(str::to_owned).into())
 }
 
-/// Whether an instruction may add a program to the image or to its containers.
+/// Whether a Dockerfile instruction may add a `program`, such as `curl`, to the image or to its containers. If none
+/// does, a program that the base image lacks is known to be absent.
 fn may_install(keyword: &str, arguments: &str, program: &str) -> bool {
     let has = |names: &[&str]| {
         arguments.split(|it: char| !it.is_ascii_alphanumeric()).any(|it| names.contains(&it))
     };
 
     match keyword {
+        // BusyBox provides many programs, such as `wget`, without naming them.
         _ if has(&[program, "busybox"]) => true,
         "RUN" => {
-            let installs = has(&["apk", "apt", "aptitude", "dpkg"]);
-            arguments.contains("<<")
-                || (installs && (!has_plain_list(arguments) || has(&["xargs", "deb"])))
-                || runs_script(arguments)
+            // The packages are not all named in `apk add $PACKAGES`, `xargs apt-get install` or `dpkg -i tools.deb`.
+            let installs_unnamed_packages = has(&["apk", "apt", "aptitude", "dpkg"])
+                && (!has_plain_list(arguments) || has(&["xargs", "deb"]));
+            // The commands in a here-document or in a script file are not read, so they may install anything.
+            let has_heredoc = arguments.contains("<<");
+            installs_unnamed_packages || has_heredoc || runs_script(arguments)
         }
         "ADD" | "COPY" => may_copy_programs(arguments),
         _ => false,

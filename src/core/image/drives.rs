@@ -12,24 +12,30 @@ pub enum Drives<'a> {
 }
 
 impl<'a> Drives<'a> {
-    /// Reads the `items` of an entrypoint and a command, which can be scripts. Returns `None` if they name no drive.
+    /// Finds the data directories ("drives") that a command names, such as `/export` in MinIO's
+    /// `server --address :9000 /export`. Returns `None` if it names none.
+    ///
+    /// `items` are the items of the entrypoint and the command. One of them can be a whole shell script.
     pub fn of(program: &Program, items: impl Iterator<Item = &'a str>) -> Option<Self> {
         let syntax = program.data_arguments.as_ref()?;
+        // A lone backslash only continues a line of a script.
         let words: Vec<_> =
             items.flat_map(str::split_whitespace).filter(|it| *it != "\\").collect();
-        // Whatever precedes the last `server` only prepares the start.
+        // The drives follow a subcommand such as `server`. Whatever precedes the last one only prepares the start.
         let start = words.iter().rposition(|it| *it == syntax.after)? + 1;
 
         let mut drives = Vec::new();
-        let mut is_value = false;
+        let mut is_option_value = false;
+        // The command ends at an operator such as `&&`, or with a word that ends in `;`.
         for word in words[start..].iter().take_while(|it| !is_operator(it)) {
             let argument = word.trim_end_matches(';').trim_matches(['"', '\'']);
             match argument.strip_prefix('-') {
-                _ if is_value => is_value = false,
+                _ if is_option_value => is_option_value = false,
+                // An option takes the next word, unless it is a switch such as `--quiet` or has its value after `=`.
                 Some(option) => {
                     let is_switch =
                         syntax.switches.iter().any(|it| it == option.trim_start_matches('-'));
-                    is_value = !is_switch && !option.contains('=');
+                    is_option_value = !is_switch && !option.contains('=');
                 }
                 None => drives.push(argument),
             }
@@ -41,6 +47,7 @@ impl<'a> Drives<'a> {
         if drives.is_empty() {
             return None;
         }
+        // A URL, a relative path, a variable or a pattern such as `/disk{1...4}` doesn't show the directory.
         let is_plain =
             |drive: &&str| drive.starts_with('/') && !drive.contains(['{', '$', '*', '&']);
         Some(if drives.iter().all(is_plain) { Self::Directories(drives) } else { Self::Unknown })

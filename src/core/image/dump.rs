@@ -29,22 +29,27 @@ pub enum DumpFailure {
     Possible,
 }
 
-/// Says whether the `reader` fails on a dump that the `writer` has made.
+/// Says whether the Redis or Valkey image `reader` fails to load an RDB file that the image `writer` has saved.
+/// Returns `None` if no failure is expected, or if one of the programs has no such files.
+///
+/// The formats are numbered. A tag such as `7` can mean several releases, so each side has a list, the oldest first.
 pub fn failure(reader: &RecognizedImage, writer: &RecognizedImage) -> Option<DumpFailure> {
     let formats = &reader.program().dump_formats;
-    let own = formats.numbers_for(reader.releases());
-    // A tag that moves can have written the dump long ago.
-    let of_writer = match writer.releases() {
+    let of_reader = formats.numbers_for(reader.releases());
+    // A tag such as `latest` can have written the dump long ago, as any release.
+    let writer_releases = match writer.releases() {
         ReleaseRange::Onward(_) => ReleaseRange::Any,
         releases => releases,
     };
-    let written = writer.program().dump_formats.numbers_for(of_writer);
-    if formats.reads(*own.last()?, *written.last()?) {
+    let written = writer.program().dump_formats.numbers_for(writer_releases);
+    if formats.reads(*of_reader.last()?, *written.last()?) {
+        // The newest known formats are compatible. But a writer that is newer than our table may have a new format,
+        // which a reader with a lower major and minor version would refuse.
         let is_step_back = reader.releases().newest()[..2] < writer.releases().oldest()[..2];
         return (is_step_back && is_beyond_table(writer)).then_some(DumpFailure::Possible);
     }
 
-    let may_read = own.iter().any(|own| written.iter().any(|it| formats.reads(*own, *it)));
+    let may_read = of_reader.iter().any(|own| written.iter().any(|it| formats.reads(*own, *it)));
     Some(if may_read { DumpFailure::Possible } else { DumpFailure::Certain })
 }
 

@@ -215,6 +215,7 @@ fn rows_of(image: &str) -> impl Iterator<Item = &'static Row> + Clone {
     rows.iter().chain(families.map(|(_, row)| row))
 }
 
+/// Returns the built-in table of the variables that images can read from a file, such as `POSTGRES_PASSWORD_FILE`.
 fn table() -> &'static Table {
     static TABLE: OnceLock<Table> = OnceLock::new();
     TABLE.get_or_init(|| {
@@ -222,6 +223,8 @@ fn table() -> &'static Table {
         let mut table = Table::default();
         for line in lines.filter(|it| !it.starts_with('#')) {
             let Some((image, _)) = line.split_once('\t') else { continue };
+            // A pattern such as `linuxserver/*` applies to a family of images. The lines of a single image are only
+            // parsed when it is looked up.
             match image.strip_suffix('*') {
                 Some(start) => table.families.extend(row(line).map(|row| (start, row))),
                 None => table.images.entry(image).or_default().lines.push(line),
@@ -231,6 +234,8 @@ fn table() -> &'static Table {
     })
 }
 
+/// Parses a line of `file_variables.tsv`, which says how an image reads one variable from a file. Returns `None` if a
+/// required column is missing.
 fn row(line: &'static str) -> Option<Row> {
     let mut columns = line.split('\t');
     let mut next = || columns.next();
@@ -238,6 +243,7 @@ fn row(line: &'static str) -> Option<Row> {
     Some(Row {
         variable: next()?,
         file: next()?,
+        // What the image does if both the variable and its `_FILE` variant are set.
         both: match next()? {
             "error" => Both::Fails,
             "file_wins" => Both::FileWins,
@@ -247,6 +253,7 @@ fn row(line: &'static str) -> Option<Row> {
         verified: next()? == "verified",
         modes: next()?.split('|').filter(|it| !it.is_empty()).collect(),
         uid: next()?.parse().ok(),
+        // Two optional columns follow: a plausible name that the image doesn't support, and the row's first version.
         not: next().filter(|it| !it.is_empty()),
         since: next().unwrap_or_default(),
     })

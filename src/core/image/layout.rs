@@ -47,9 +47,11 @@ impl ImageLayout {
 }
 
 impl CopyInstruction {
-    /// Returns the sources that can give the image a file at an absolute path. A Dockerfile doesn't say whether a
-    /// source is a directory, so only a name with an extension counts as a file.
+    /// Returns the source paths from which this `COPY` or `ADD` can put a file at an absolute `path` in the image.
+    ///
+    /// For example, after `COPY conf /etc/app`, the file `/etc/app/main.yml` can come from `conf/main.yml`.
     fn origins(&self, path: &str) -> Vec<String> {
+        // The path must be the target or lie below it. `/etc/apple` is not below `/etc/app`.
         let below = path.strip_prefix(self.target.trim_end_matches('/'));
         let Some(below) = below.filter(|it| it.is_empty() || it.starts_with('/')) else {
             return Vec::new();
@@ -58,6 +60,8 @@ impl CopyInstruction {
         let origin = |source: &String| {
             let name = source.rsplit('/').next().unwrap_or(source);
             let is_that_file = below.is_empty() || below.strip_prefix('/') == Some(name);
+            // A Dockerfile doesn't say whether a source is a directory, so only a name with an extension counts as a
+            // file. A leading dot, as in `.config`, is no extension.
             let may_be_directory = !name.trim_start_matches('.').contains('.');
             if is_that_file {
                 Some(source.clone())

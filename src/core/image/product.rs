@@ -182,7 +182,10 @@ pub fn recognized(folder: &str, variables: &[&str]) -> Option<RecognizedImage<'s
     })
 }
 
-/// Returns a copy of the first single-writer product that stores its data in `folder`, and that `fits`.
+/// Identifies an image by its data directory, such as MySQL by `/var/lib/mysql`. Returns the first product that `fits`,
+/// among those whose data only one process may use at a time.
+///
+/// The result has `is_copy` set and no version, because the image is only presumed to be built on that product.
 fn copy_with_data(
     folder: &str,
     fits: &dyn Fn(&Program) -> bool,
@@ -316,12 +319,15 @@ impl<'a> RecognizedImage<'a> {
         self.tag.is_some_and(|it| it.contains("alpine"))
     }
 
-    /// Whether a program is known not to be in the image.
+    /// Whether a program is known not to be in the image. Only `curl`, `wget` and `sh` are on record.
     pub fn lacks(&self, program: &str) -> bool {
+        // Some images include `curl` from a certain release on.
         let has_curl =
             self.program.curl_since.as_deref().is_some_and(|it| !is_before(self.tag, it));
         let tool = match program {
+            // A private copy of the image, or one that is built on it, may have added any program.
             _ if self.is_copy => Tool::Unknown,
+            // The variants of the image differ, and the tag doesn't show which one this is.
             "curl" if self.may_differ_in(|it| it.product.curl) => Tool::Unknown,
             "wget" if self.may_differ_in(|it| it.product.wget) => Tool::Unknown,
             "sh" if self.start().is_some_and(|it| !it.has_shell) => Tool::Absent,
@@ -334,6 +340,7 @@ impl<'a> RecognizedImage<'a> {
         match tool {
             // Every variant on Alpine has the wget of BusyBox.
             Tool::Absent => program != "wget" || !self.is_alpine(),
+            // Only a tag can show that the variant is not Alpine.
             Tool::OnAlpine => !self.is_alpine() && self.tag.is_some(),
             Tool::Unknown | Tool::Present => false,
         }

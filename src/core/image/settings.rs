@@ -18,20 +18,25 @@ pub enum ConfigRemedy {
     End(&'static str),
 }
 
-/// Returns why an image ignores the config file at `path`, or `None` if it reads it or this is
-/// unknown. The caller must check whether the command names the file.
+/// Returns the change that would make an image read the config file that is mounted at `path`, or `None` if it already
+/// reads it or this is unknown. The caller must check whether the command names the file.
 pub fn unread(image: &str, path: &str) -> Option<ConfigRemedy> {
     let (folder, name) = path.rsplit_once('/')?;
+    // Directories of scripts that must be executable are left to `wants_executable`.
     let places = places(image).iter().filter(|it| !it.executable);
-    if let Some(it) = places.clone().find(|it| it.path == folder && !it.suffixes.is_empty()) {
-        let is_read = it.suffixes.iter().any(|it| name.ends_with(it));
-        return (!is_read).then(|| ConfigRemedy::End(&it.suffixes[0]));
+    // In a directory such as `/etc/mysql/conf.d`, only files with certain suffixes are read.
+    let directory = places.clone().find(|it| it.path == folder && !it.suffixes.is_empty());
+    if let Some(directory) = directory {
+        let is_read = directory.suffixes.iter().any(|it| name.ends_with(it));
+        return (!is_read).then(|| ConfigRemedy::End(&directory.suffixes[0]));
     }
 
+    // A file with a well-known name, such as `prometheus.yml`, is read only at its usual path.
     let file = places
         .into_iter()
         .find(|config| config.names.iter().any(|known_name| known_name == name))?;
     match file.path.as_str() {
+        // A file such as `redis.conf` has no usual path, so the command has to name it.
         "" => Some(ConfigRemedy::Command),
         usual => (usual != path).then_some(ConfigRemedy::Path(usual)),
     }

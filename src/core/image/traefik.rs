@@ -99,6 +99,10 @@ static ROOTS: LazyLock<Vec<TraefikKey>> = LazyLock::new(|| {
     read_keys(&mut lines.peekable(), 0)
 });
 
+/// Parses the keys that have this `indent` in the table of Traefik's settings, each with the keys below it.
+///
+/// A line has a name and the words that describe it, as in `bufferingsize integer`. Each level is indented by two more
+/// spaces.
 fn read_keys(
     lines: &mut Peekable<impl Iterator<Item = &'static str>>,
     indent: usize,
@@ -110,6 +114,7 @@ fn read_keys(
             TraefikKey { name: words.next().unwrap_or_default(), ..TraefikKey::default() };
         words.for_each(|it| key.read_word(it));
         key.children = read_keys(lines, indent + 2);
+        // `names` leaves out the keys that work only in Traefik's config files, and not in labels.
         key.names = key.children.iter().filter(|it| !it.is_for_files()).map(|it| it.name).collect();
         keys.push(key);
     }
@@ -117,6 +122,8 @@ fn read_keys(
 }
 
 impl TraefikValueKind {
+    /// Parses the word in the table of Traefik's settings that says what a value stands for. Any other word lists the
+    /// allowed values, separated by `|`.
     fn read(word: &'static str) -> Self {
         match word {
             "entry-point" => Self::EntryPoint,

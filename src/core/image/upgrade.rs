@@ -80,23 +80,30 @@ pub enum PossibleJump {
 }
 
 impl Upgrade {
-    /// Returns why version `new` does not start with the data of version `old`. Both are the numbers of tags.
+    /// Returns why version `new` of a program does not start with the data of version `old`, or `None` if it does. Both
+    /// are the numbers in a tag, such as `[8, 4]`.
+    ///
+    /// Versions are compared by *series*: the releases that share a data format, such as PostgreSQL 17 or MySQL 8.4.
     pub fn jump(&self, old: &[u32], new: &[u32]) -> Option<VersionJump> {
         let from = self.series_of(old)?;
-        let written = self.series_of(new)?;
-        // The tag `8` now means the last series of 8. What runs under that tag can be any of them.
-        let to = self.last_of(written);
+        // Pulling the tag `8` gets the last series of 8. What already runs under that tag can be any of them, so an
+        // upgrade is judged from the latest.
+        let to = self.last_of(self.series_of(new)?);
         let latest_old = self.last_of(from);
         let finalized_by = self.finalized_by.clone();
         let jump = VersionJump { from, to, skipped: None, finalized_by, may_work: false };
 
         if to.precedes(from) {
+            // A downgrade. Some programs keep the old format until a command converts the data, as MongoDB does with
+            // `setFeatureCompatibilityVersion`. Until then, one step back works.
             let may_work = self.finalized_by.is_some() && self.first_skipped(to, from).is_none();
             return Some(VersionJump { may_work, ..jump });
         }
+        // Each series of a program such as PostgreSQL reads only its own data, so any upgrade needs a dump.
         if self.by == Method::Dump && latest_old < to {
             return Some(jump);
         }
+        // Other upgrades fail only if they skip a required series.
         Some(VersionJump { skipped: Some(self.first_skipped(latest_old, to)?), ..jump })
     }
 
