@@ -136,11 +136,14 @@ impl Comparison<'_> {
         }
     }
 
+    /// Records the differences between two lists by matching their items by key, such as variables by name: first the
+    /// changed and removed items, then the added ones, and then a change of their order.
     fn lists(&mut self, at: &FieldPath, keyed: Keyed, old: &Value, new: &Value) {
         let (Some(old_items), Some(new_items)) = (items(old, keyed), items(new, keyed)) else {
             // Without unique keys, the lists can only be compared as a whole.
-            let old = non_empty(Some(old), false);
-            let new = non_empty(Some(new), false);
+            let is_map = false;
+            let old = non_empty(Some(old), is_map);
+            let new = non_empty(Some(new), is_map);
             return self.record(at, old, new);
         };
         let in_old = by_key(&old_items);
@@ -153,6 +156,7 @@ impl Comparison<'_> {
             self.items(&at.item(key), None, Some(value));
         }
 
+        // Only the items that both lists have count, so that adding or removing one is not also a reordering.
         let before = shared_keys(&old_items, &in_new);
         let after = shared_keys(&new_items, &in_old);
         if before != after {

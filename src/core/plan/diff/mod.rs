@@ -64,20 +64,22 @@ pub struct Request<'a> {
 }
 
 impl Request<'_> {
-    /// Returns the first refusal of an object that depends neither on an unknown `${NAME}` nor on a
-    /// guessed stack name, nor on a missing file of the stack.
+    /// Returns the first of the manager's `refusals` of an object that is certain to happen in the real deploy. It must
+    /// depend neither on an unknown `${NAME}` nor on a stack name that we have only guessed.
     fn first_certain(
         &self,
         refusals: Vec<Refusal>,
         name: &str,
         labels: &BTreeMap<String, String>,
     ) -> Option<Refusal> {
+        // Another stack file or an earlier step of the deploy may repair the object.
         if !self.stack.unknown.reaches_docker_unchanged() {
             return None;
         }
 
         let unknown = &self.stack.unknown_values;
         refusals.into_iter().find(|refusal| {
+            // The message about an invalid name doesn't quote it, so the name itself is searched for variables.
             let is_of_name =
                 matches!(refusal.reason, Refused::ObjectName(..)) && unknown.occur_in(name);
             let depends_on_variable = is_of_name || unknown.occur_in(&refusal.to_string());

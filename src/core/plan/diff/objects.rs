@@ -77,6 +77,8 @@ pub(super) fn networks(request: &Request) -> Vec<Change> {
     changes
 }
 
+/// Returns the fields in which an existing network differs from the stack file. Each gets a note that the change has no
+/// effect, because Docker never updates a network.
 fn network_fields(
     old: &RunningNetwork,
     new: &crate::swarm::spec::NetworkSpec,
@@ -84,16 +86,17 @@ fn network_fields(
 ) -> Vec<Field> {
     let mut spec = old.spec.clone();
     let has_addresses = spec.ipam.as_ref().is_some_and(|it| it.config.is_some());
-    if !old.id.is_empty() && !has_addresses {
+    // A network that is only known from an earlier stack file has no ID.
+    let is_in_real_swarm = !old.id.is_empty();
+    if is_in_real_swarm && !has_addresses {
         // The Engine has not allocated a subnet yet, so assume that it will use the configured one.
         spec.ipam.clone_from(&new.ipam);
     }
 
-    let old = normal::network(&spec, new);
-    let new = normal::network(new, new);
-    let a = services::json(&old);
-    let b = services::json(&new);
-    let all = compare(&reveal(&a, &b), &b, &effect::keyed).into_iter();
+    let before = services::json(&normal::network(&spec, new));
+    let after = services::json(&normal::network(new, new));
+    // A snapshot stores some values as hashes. `reveal` restores those that are unchanged.
+    let all = compare(&reveal(&before, &after), &after, &effect::keyed).into_iter();
     let all = all.map(|it| field(effect::NETWORK, it, span));
     all.map(|it| Field { note: Some(FieldNote::NetworkKept), ..it }).collect()
 }
@@ -225,8 +228,8 @@ fn users_remark(request: &Request, change: &Change) -> Option<Remark> {
     (!services.is_empty() && !change.is_unread()).then_some(Remark::UsedBy { services })
 }
 
-/// Finds an existing object of the stack with the same content and a name that contains this one's
-/// key. Some tools append a content hash to each name.
+/// Returns a remark if a secret or config that seems new already exists in the stack under another name, which contains
+/// its key in the stack file. Some tools append a hash of the content to each name during the deploy.
 fn same_content_remark(
     request: &Request,
     kind: DataKind,
@@ -237,6 +240,7 @@ fn same_content_remark(
     let is_twin = |(name, it): &(&String, &RunningObject)| {
         let is_same = match &it.content {
             Content::Hash(other, _) => other == hash,
+            // The Engine never returns the content of a secret, so look for a shortened hash in its name.
             _ => name.ends_with(&hash[..8]),
         };
         is_same && name.contains(key.as_str()) && belongs_to_stack(&it.labels, request.name)
@@ -255,8 +259,10 @@ fn object_fields(old: &RunningObject, new: &SentObject, span: Option<Span>) -> V
         "Templating": driver(new.templating) });
 
     let mut fields = Vec::from_iter(content_field(&old.content, &new.content, span));
+    // A snapshot stores some values as hashes. `reveal` restores those that are unchanged.
     for difference in compare(&reveal(&before, &after), &after, &effect::keyed) {
         let mut field = field(effect::OBJECT, difference, span);
+        // Swarm updates only the labels. The note tells the user why another change has no effect.
         if field.outcome == Outcome::Ignored {
             field.note = Some(FieldNote::ObjectKept);
         }
@@ -274,6 +280,7 @@ fn content_field(old: &Content, new: &Content, span: Option<Span>) -> Option<Fie
         (Content::Unknown, _) | (_, Content::Unknown) => {
             (Outcome::Unknown, Some(FieldNote::ContentUnknown))
         }
+        // Swarm refuses to change the content of an existing secret or config.
         _ => (Outcome::Fails, None),
     };
 
@@ -298,8 +305,10 @@ fn shown(content: &Content) -> Option<Value> {
     }
 }
 
-fn field(table: &'static [Row], it: Difference, span: Option<Span>) -> Field {
-    let row = effect::find(table, &it.field);
+/// Describes a difference in a network, secret or config for a report. `table` gives each field of the Engine API its
+/// name in a stack file, and says whether Docker applies, refuses or ignores a change of it.
+fn field(table: &'static [Row], difference: Difference, span: Option<Span>) -> Field {
+    let row = effect::find(table, &difference.field);
     let outcome = match row.map(|it| it.effect) {
         Some(Effect::InPlace) => Outcome::InPlace,
         Some(Effect::Refused) => Outcome::Fails,
@@ -307,12 +316,12 @@ fn field(table: &'static [Row], it: Difference, span: Option<Span>) -> Field {
     };
 
     Field {
-        name: row.map_or_else(|| it.path.clone(), |row| name(row, &it)),
+        name: row.map_or_else(|| difference.path.clone(), |row| name(row, &difference)),
         unit: row.map_or(Unit::Plain, |it| it.unit),
-        path: it.path,
-        old: it.old,
-        new: it.new,
-        is_order: it.is_order,
+        path: difference.path,
+        old: difference.old,
+        new: difference.new,
+        is_order: difference.is_order,
         outcome,
         note: None,
         span,

@@ -14,23 +14,26 @@ use crate::swarm::spec::{PortConfig, ServiceSpec};
 use crate::swarm::unknown::ports::{UNKNOWN_NUMBER, VariablePort};
 use crate::value::namespace::Namespace;
 
-/// Marks services as failing if they wait for each other's ports in a cycle. Whichever Docker
-/// updates first finds its port still taken.
+/// Marks services as failing if they wait for each other's ports in a cycle, as when `web` and `api` swap the ports 80
+/// and 8080. Whichever Docker updates first finds its port still taken.
 pub(super) fn refuse_swaps(changes: &mut [Change]) {
     let waits: BTreeMap<String, BTreeSet<String>> =
         changes.iter().map(|it| (it.name.clone(), direct_waits(it))).collect();
 
-    for it in changes.iter_mut().filter(|it| it.may_fail()) {
-        let own = transitive_waits(&it.name, &waits);
-        if !own.contains(it.name.as_str()) {
+    // A service that waits for a port is already marked as one that may fail. A cycle makes that certain.
+    for change in changes.iter_mut().filter(|it| it.may_fail()) {
+        let waits_for_itself =
+            transitive_waits(&change.name, &waits).contains(change.name.as_str());
+        if !waits_for_itself {
             continue;
         }
 
-        it.outcome = Outcome::Fails;
-        it.is_port_taken = true;
-        for note in &mut it.remarks {
+        change.outcome = Outcome::Fails;
+        change.is_port_taken = true;
+        for note in &mut change.remarks {
+            // The service can also wait for ports outside the cycle, whose remarks stay.
             if let Remark::PortFreed { port, by } = note
-                && transitive_waits(by, &waits).contains(it.name.as_str())
+                && transitive_waits(by, &waits).contains(change.name.as_str())
             {
                 *note = Remark::PortSwapped { port: port.clone(), by: by.clone() };
             }

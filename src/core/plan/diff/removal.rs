@@ -5,16 +5,18 @@ use rustc_hash::FxHashMap;
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::diff::{Change, Diff, Object, Outcome, Remark, Request, Stage};
 
-/// Compares a stack with what runs before it is removed.
+/// Returns the changes of a deploy that follows `docker stack rm`.
 ///
-/// Docker finds nothing of the stack, so only a deploy to the emptied swarm shows what it refuses.
-/// The comparison with the running stack shows which fields differ afterwards.
+/// This combines two diffs. A deploy to the emptied swarm shows what Docker creates and refuses. The comparison with
+/// the running stack shows which fields differ afterwards.
 pub(super) fn diff<'a>(request: &Request<'a>) -> Diff<'a> {
+    // The removal also takes the services that the file omits, as `--prune` would.
     let mut diff = DiffContext::new(&Request { prune: true, ..*request }).diff();
     let emptied = request.running.without_stack(request.name);
     let fresh = DiffContext::new(&Request { running: &emptied, ..*request }).diff();
 
     for (step, fresh) in diff.steps.iter_mut().zip(fresh.steps) {
+        // The emptied swarm has nothing to prune, so that stage stays as it is.
         if step.stage != Stage::Prune {
             let updates = step.changes.drain(..).map(|it| (it.name.clone(), it));
             let mut updates: FxHashMap<String, Change> = updates.collect();
@@ -26,15 +28,20 @@ pub(super) fn diff<'a>(request: &Request<'a>) -> Diff<'a> {
         }
     }
 
+    // The real deploy is the one to the emptied swarm. No old network, secret or config is left after the removal.
     Diff { halt: fresh.halt, left: Vec::new(), ..diff }
 }
 
-/// Describes an object that is removed and created again. `update` is its change without the removal.
+/// Describes an object that a deploy creates after `docker stack rm`. `update` is what the deploy would do with it
+/// without the removal, and shows how it differs from the running one.
 fn recreated(mut creation: Change, update: Change) -> Change {
+    // The object is new either way.
     if update.outcome == Outcome::Create {
         return creation;
     }
 
+    // A service loses its tasks even if its spec is the same. A network, secret or config is reported only if it
+    // differs, and content that can't be read is no known difference.
     let is_same = update.outcome == Outcome::None || update.is_unread();
     if creation.object == Object::Service {
         creation.outcome = Outcome::Restart;
@@ -44,6 +51,7 @@ fn recreated(mut creation: Change, update: Change) -> Change {
         return Change { outcome: Outcome::None, ..creation };
     }
 
+    // A new object gets every field, even those that an update would ignore or refuse.
     creation.fields = update.fields;
     for field in creation.fields.iter_mut().filter(|it| it.outcome != Outcome::Unknown) {
         field.outcome = creation.outcome;

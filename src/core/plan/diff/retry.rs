@@ -157,7 +157,8 @@ fn retry_kind(
     }
 }
 
-/// Whether the tasks prove that the next one will fail too, unless the deploy changes another service.
+/// Whether deploying the version of the task `failure` again is sure to fail too, judging by the tasks of that version.
+/// It doesn't consider whether the deploy repairs the cause in another service.
 fn fails_again(pair: &ServicePair, versions: ServiceVersions, failure: &RunningTask) -> bool {
     let version = versions.version_of(failure);
     let tasks = versions.tasks_of(version);
@@ -165,11 +166,13 @@ fn fails_again(pair: &ServicePair, versions: ServiceVersions, failure: &RunningT
     // A tag that was not looked up might point to a fixed image by now.
     let has_digest = |it: &TaskSpec| it.container_spec.image.contains('@');
     let is_same_image = !has_digest(version) || has_digest(&pair.new.task_template);
+    // A pull that has failed may work the next time.
     let was_pulled = !failure.lacks_image();
 
     // Once Swarm has given up, no task shows whether the cause still exists.
     let is_still_started = !pair.old.limits_attempts() || tasks.iter().any(|it| it.is_desired());
 
+    // The version may have recovered: a task is healthy, or only one has failed and another is starting or running.
     let has_passed_check = has_health_check(pair.new) && tasks.iter().any(|it| it.is_up());
     let has_failed_once = tasks.iter().filter(|it| versions.has_failed(it)).count() == 1;
     let is_second_try =
@@ -188,11 +191,13 @@ fn is_retagged(pair: &ServicePair, version: &TaskSpec) -> bool {
     })
 }
 
-/// Whether the deploy sends this version, whatever the tag of its image is.
+/// Whether the deploy sends the same task template as `version`, which is an earlier or the current one of the service.
+/// Another tag for the same image digest counts as the same version.
 fn is_deployed(pair: &ServicePair, version: &TaskSpec) -> bool {
-    // Ports belong to the service, and repair no task.
+    // Ignore the published ports. Changing them replaces tasks, but doesn't change what the tasks run.
     let mut new = pair.new.clone();
     new.endpoint_spec = pair.old.made_from(version).endpoint_spec;
+    // New constraints don't have the effect `Replace`, so they are compared separately.
     let is_same = |new: &ServiceSpec| {
         let compared = compare_template(pair.old, version, new);
         compared.effect != Effect::Replace
@@ -202,12 +207,14 @@ fn is_deployed(pair: &ServicePair, version: &TaskSpec) -> bool {
         return is_same(&new);
     }
 
+    // The digest is the same, so compare as if the image had its old name.
     let old_image = &version.container_spec.image;
     new.task_template.container_spec.image.clone_from(old_image);
     if is_same(&new) {
         return true;
     }
 
+    // The tag can also be in variables and labels, as in `RELEASE=shop@${TAG}`. Put the old one there too.
     let new_image = &pair.new.task_template.container_spec.image;
     image::tag(new_image).zip(image::tag(old_image)).is_some_and(|(new_tag, old_tag)| {
         replace_tag(&mut new.task_template.container_spec, new_tag, old_tag);

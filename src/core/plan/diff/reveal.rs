@@ -8,7 +8,10 @@ use serde_json::Value;
 use crate::private::{Salt, StoredHash, looks_generated, pieces};
 use crate::swarm::spec::ServiceSpec;
 
-/// Returns `spec` with each hash replaced by the matching value from `new`. Other hashes stay.
+/// Returns the running `spec` with each hash replaced by the matching value from `new`. Other hashes stay.
+///
+/// A snapshot stores possible secrets as hashes, as in `DB_PASSWORD=sha256:…`. Without this, each of them would look
+/// like a change.
 pub fn revealed(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     if spec == new {
         return spec.clone();
@@ -16,15 +19,18 @@ pub fn revealed(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
 
     let env = spec.task_template.container_spec.env.iter();
     let mut texts = env.filter_map(|it| it.split_once('=')).map(|(_, value)| value);
-    let is_hashed = texts.any(|it| StoredHash::read(it).is_some());
+    let has_hashed_variable = texts.any(|it| StoredHash::read(it).is_some());
     let json = |it: &ServiceSpec| serde_json::to_value(it).unwrap_or_default();
     let old = json(spec);
-    if !is_hashed && !holds_hash(&old, "") {
+    // Other fields, such as labels and arguments, can have hashes too. The root of the spec has no key.
+    if !has_hashed_variable && !holds_hash(&old, "") {
         return spec.clone();
     }
 
     let new = json(new);
     let mut known = reveal(&old, &new);
+    // `reveal` restores only strings that match as a whole. An edited string can still have a hashed piece, such as a
+    // token, that is unchanged. Find those by hashing the pieces of `new` with the snapshot's salt.
     if let Some(salt) = salt_of_pieces(&known) {
         reveal_pieces(&mut known, &generated_pieces(&new, &salt));
     }
@@ -88,12 +94,14 @@ pub(super) fn hash_in(text: &str) -> Option<std::ops::Range<usize>> {
     StoredHash::all_in(text).next().map(|(range, _)| range)
 }
 
-/// Returns `old`, with each string that is a hashed form of its counterpart taken from `new`.
+/// Restores the strings that a snapshot has wholly or partly hashed in `old`, if they match their counterparts in
+/// `new`. For example, `--password=sha256:…` becomes `--password=hunter2` if that is what was hashed.
 pub(super) fn reveal(old: &Value, new: &Value) -> Value {
     match (old, new) {
         (Value::String(stored), Value::String(text)) if is_hashed_form(stored, text) => new.clone(),
         (Value::Object(old), Value::Object(entries)) => {
             let entry = |(stored, value): (&String, &Value)| {
+                // A key can contain a hash too.
                 let original = hash_in(stored)
                     .and_then(|_| entries.keys().find(|it| is_hashed_form(stored, it)));
                 let key = original.unwrap_or(stored);
@@ -126,7 +134,11 @@ fn find_original<'a>(stored: &str, sorted: &[&'a str]) -> Option<&'a str> {
     candidates.take_while(|it| it.starts_with(prefix)).find(|it| is_hashed_form(stored, it))
 }
 
-/// Whether `stored` is `text` with any number of its parts replaced by their hashes.
+/// Whether `stored` is `text` with any number of its parts replaced by their hashes, as `redis://:sha256:…@cache` can
+/// be `redis://:hunter2@cache`.
+///
+/// Each round consumes the text up to the end of one hash from both. A hash doesn't show the length of its part, so
+/// each possible length is tried.
 fn is_hashed_form(mut stored: &str, mut text: &str) -> bool {
     while let Some((range, hash)) = StoredHash::all_in(stored).next() {
         let Some(rest) = text.strip_prefix(&stored[..range.start]) else { return false };
@@ -135,6 +147,7 @@ fn is_hashed_form(mut stored: &str, mut text: &str) -> bool {
 
         // The hashed part can only end where the stored text continues.
         let next = &stored[..hash_in(stored).map_or(stored.len(), |it| it.start)];
+        // A hash at the very end must cover all the remaining text. Any other covers at least one byte.
         let shortest = if stored.is_empty() { rest.len() } else { 1 };
         let lengths = (shortest..=rest.len())
             .filter(|length| rest.get(*length..).is_some_and(|tail| tail.starts_with(next)));

@@ -85,9 +85,10 @@ impl ServicePair<'_> {
         as_replaced(&revealed(&self.old.spec, self.new), self.new, self.facts)
     }
 
-    /// Returns the change of an image that only loses the digest which the stack file gave it. Unless
-    /// the tag has been looked up, it is unknown whether it points to the same image.
+    /// Returns the change of an image that loses its digest in the stack file, as from `app:1@sha256:…` to `app:1`. The
+    /// caller has found no other difference in the image.
     pub(super) fn unpinned_image(&self) -> Option<Field> {
+        // Docker adds digests to specs by itself, so read the label that has the image as the stack file wrote it.
         let [old, new] = [&self.old.spec, self.new].map(|it| it.labels.get(IMAGE_LABEL));
         let (old, new) =
             old.zip(new).filter(|(old, new)| old.contains('@') && !new.contains('@'))?;
@@ -100,6 +101,7 @@ impl ServicePair<'_> {
             is_order: false,
         };
 
+        // If the tag has been looked up, it points to the running image. Otherwise it may point to another.
         let is_resolved = self.new.task_template.container_spec.image.contains('@');
         let outcome = if is_resolved { Outcome::InPlace } else { Outcome::Unknown };
         Some(Field { outcome, ..self.field(difference, rollout::Effect::Replace) })
@@ -149,7 +151,8 @@ impl ServicePair<'_> {
         (fields, names)
     }
 
-    /// Returns the change of `env_file`, if it involves a file that only the deploy has.
+    /// Returns the change of a service's `env_file` list, if it involves a file that exists only at deploy time. We
+    /// can't read its variables, so the outcome is unknown.
     fn unknown_env_files(&self) -> Option<Field> {
         let old = self.earlier.env_files.as_ref()?;
         let new = self.facts.env_files.as_ref()?;
@@ -169,28 +172,34 @@ impl ServicePair<'_> {
         })
     }
 
-    fn field(&self, it: Difference, whole: rollout::Effect) -> Field {
-        let row = effect::find(effect::SERVICE, &it.field);
-        let name = row.map_or_else(|| it.path.clone(), |row| name(row, &it));
-        let (outcome, note) = self.outcome(&it, effect_of(&it), whole);
+    /// Describes a difference between the two specs for a report: its name and place in the stack file, and what it
+    /// does to the tasks. `overall` is the effect of the whole update on them.
+    fn field(&self, difference: Difference, overall: rollout::Effect) -> Field {
+        let row = effect::find(effect::SERVICE, &difference.field);
+        let name = row.map_or_else(|| difference.path.clone(), |row| name(row, &difference));
+        let (outcome, note) = self.outcome(&difference, effect_of(&difference), overall);
         Field {
-            span: self.written.and_then(|written| place::of(written, &it, &name)),
-            path: it.path,
+            span: self.written.and_then(|written| place::of(written, &difference, &name)),
+            path: difference.path,
             name,
-            old: it.old,
-            new: it.new,
+            old: difference.old,
+            new: difference.new,
             unit: row.map_or(effect::Unit::Plain, |it| it.unit),
-            is_order: it.is_order,
+            is_order: difference.is_order,
             outcome,
             note,
         }
     }
 
+    /// Returns what one changed field does to the tasks, with a note if that is not obvious.
+    ///
+    /// `effect` is what the field would do alone. Swarm decides once for the whole update whether to replace the tasks,
+    /// and `overall` is that decision. `WhereAllowed` and `KeepWhereAllowed` stand for a change of the placement.
     fn outcome(
         &self,
-        it: &Difference,
+        difference: &Difference,
         effect: Effect,
-        whole: rollout::Effect,
+        overall: rollout::Effect,
     ) -> (Outcome, Option<FieldNote>) {
         match effect {
             Effect::Refused => (Outcome::Fails, None),
@@ -199,12 +208,14 @@ impl ServicePair<'_> {
             Effect::Scale => (Outcome::Scale, self.scaling()),
             // A job starts a new run with each update, so its tasks are never kept.
             Effect::Restart if self.new.mode.is_job() => (Outcome::Restart, None),
-            Effect::Restart if whole == rollout::Effect::KeepWhereAllowed => {
+            // If the placement changes too, Swarm keeps the tasks on matching nodes without comparing their ports.
+            Effect::Restart if overall == rollout::Effect::KeepWhereAllowed => {
                 (Outcome::InPlace, Some(FieldNote::BesidePlacement))
             }
-            Effect::Restart => (Outcome::Restart, restart_note(it)),
-            Effect::WhereAllowed if whole == rollout::Effect::Replace => (Outcome::Restart, None),
-            Effect::WhereAllowed => self.placement(&it.field),
+            Effect::Restart => (Outcome::Restart, restart_note(difference)),
+            // Another field, such as the image, replaces all tasks anyway.
+            Effect::WhereAllowed if overall == rollout::Effect::Replace => (Outcome::Restart, None),
+            Effect::WhereAllowed => self.placement(&difference.field),
         }
     }
 
@@ -216,6 +227,7 @@ impl ServicePair<'_> {
     /// Returns the effect of a change to the placement. Only constraints move tasks, and only off
     /// nodes that no longer match.
     fn placement(&self, field: &str) -> (Outcome, Option<FieldNote>) {
+        // Swarm keeps a task only if its node matches, so it replaces the tasks that are still waiting for one.
         if tasks::are_all_unplaced(self) {
             return (Outcome::Restart, None);
         }
@@ -225,6 +237,7 @@ impl ServicePair<'_> {
 
         let old = constraints(&self.old.spec);
         let new = constraints(self.new);
+        // Removing or reordering constraints excludes no node.
         if new.iter().all(|it| old.contains(it)) {
             return (Outcome::InPlace, Some(FieldNote::NewTasksOnly));
         }

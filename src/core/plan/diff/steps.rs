@@ -80,14 +80,18 @@ impl<'a> DiffContext<'a> {
         }
     }
 
+    /// Returns the changes in each stage of `docker stack deploy`, the stage at which it fails, and the objects and
+    /// volumes that it leaves behind.
     pub(super) fn diff(&self) -> Diff<'a> {
         let mut steps: Vec<Step> = Stage::ALL.into_iter().map(|stage| self.step(stage)).collect();
+        // A program that runs in place of `docker`, such as `docker-sdp`, might rename edited secrets and configs.
         if self.request.stack.context.builds.wrapper.is_some() {
             objects::allow_for_renames(&self.request, &mut steps);
         }
 
         let halt = steps.iter().find(|it| it.changes.iter().any(is_refused)).map(|it| Halt {
             stage: it.stage,
+            // The Docker CLI finds such a problem itself, before it changes anything in this stage.
             before: problems(self.request.stack, it.stage).next().is_some(),
         });
 
@@ -229,6 +233,7 @@ fn is_refused(change: &Change) -> bool {
 }
 
 impl Change {
+    /// Returns a change with only its outcome. The caller adds details such as fields and remarks.
     pub(super) fn of(object: Object, name: &str, outcome: Outcome) -> Self {
         Self {
             object,

@@ -179,6 +179,8 @@ pub(super) fn replaced(pair: &ServicePair) -> Option<u64> {
 }
 
 /// Whether an update with this effect replaces a task on `node`, or `None` if that depends on unknown nodes.
+///
+/// `KeepWhereAllowed` means that only the placement changes: a task stays if its node meets the new `constraints`.
 fn is_replaced(
     pair: &ServicePair,
     node: Option<&Node>,
@@ -197,6 +199,7 @@ fn is_replaced(
         Effect::Replace => Some(true),
         Effect::KeepWhereAllowed if is_global => Some(false),
         Effect::KeepWhereAllowed if pair.cluster.is_some() => Some(!is_allowed(node, constraints)),
+        // The nodes are unknown, but the new constraints contradict the old ones, so no task can stay.
         Effect::KeepWhereAllowed if leaves_all_nodes(pair) => Some(true),
         Effect::KeepWhereAllowed => None,
     }
@@ -274,13 +277,17 @@ fn current_tasks<'a>(pair: &ServicePair<'a>) -> Option<Vec<CurrentTask<'a>>> {
             };
             tasks.wanted().map(task).collect()
         }
+        // The service has no list of its own, as when it comes from an earlier stack file.
         None => in_cluster(&pair.old.spec.name, pair.cluster?, pair.listed)?,
     };
 
-    let is_known = !tasks.is_empty() || wanted(&pair.old.spec).is_none();
-    is_known.then_some(tasks)
+    // Without any task, callers estimate from `replicas`. A global service has no such number, so its empty list holds.
+    let is_global = wanted(&pair.old.spec).is_none();
+    (!tasks.is_empty() || is_global).then_some(tasks)
 }
 
+/// Returns the tasks of a `service` that should be running, from the `listed` tasks of the cluster. Returns `None` if
+/// the cluster's tasks are unknown.
 fn in_cluster<'a>(
     service: &str,
     cluster: &'a Cluster,
@@ -291,7 +298,7 @@ fn in_cluster<'a>(
         let node = task.node_index.and_then(|at| cluster.nodes.get(at)).map(|it| &it.value);
         let is_node_down = node.is_some_and(|it| it.state.value == NodeStatus::Down);
         let activity = TaskActivity::new(task.state, task.desired, is_node_down);
-        // Swarm replaces a stranded task on another node, so its slot still counts.
+        // A task is stranded if its node is down. Swarm replaces it on another node, so its slot still counts.
         (activity.is_active() || activity == TaskActivity::Stranded).then_some(CurrentTask {
             count: task.count,
             slot: task.slot,

@@ -74,26 +74,28 @@ pub(super) fn differences(
     SpecDifferences { certain, names: open.iter().flat_map(names_in).collect(), open }
 }
 
-/// Keeps the differences that contain an unknown value.
+/// Keeps the differences that contain one of the variables in `names`, whose values are unknown.
 ///
-/// An unknown item lists only some of its fields, and its key may be unknown too, so that it looks
-/// like one item that is removed and one that is added. Such pairs are joined.
+/// A list item with a variable, such as the port `${PORT}:80`, may not match its counterpart `8080:80` by key. It then
+/// looks like one item that is removed and one that is added. Such pairs are joined into one difference.
 fn with_unknown_values(all: Vec<Difference>, names: &Placeholders) -> Vec<Difference> {
-    let (mut open, others): (Vec<_>, _) =
+    let (mut with_variable, known): (Vec<_>, _) =
         all.into_iter().filter(|it| !it.is_order).partition(|it| names.occur_in(&text(it)));
 
-    for other in others.into_iter().filter(|it| it.old.is_none() || it.new.is_none()) {
+    let added_or_removed = known.into_iter().filter(|it| it.old.is_none() || it.new.is_none());
+    for other in added_or_removed {
+        // The counterpart of an addition is a removal in the same list, and the other way round.
         let is_counterpart = |item: &&mut Difference| {
             item.field == other.field
                 && item.old.is_some() == other.new.is_some()
                 && item.new.is_some() == other.old.is_some()
         };
-        if let Some(item) = open.iter_mut().find(is_counterpart) {
+        if let Some(item) = with_variable.iter_mut().find(is_counterpart) {
             item.old = item.old.take().or(other.old);
             item.new = item.new.take().or(other.new);
         }
     }
-    open
+    with_variable
 }
 
 /// Whether an unknown value decides if the difference exists, or what it does.

@@ -16,7 +16,10 @@ use crate::swarm::validate::{self, Refusal, Refused, Subject};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+/// Returns what the deploy does with each service of the stack, sorted by name.
 pub(super) fn changes(context: &DiffContext) -> Vec<Change> {
+    // The conflicts between the stack's own services, such as a port that two of them publish. Reversed, so that the
+    // first conflict of each service wins.
     let clashes: BTreeMap<String, Refusal> =
         (validate::stack(context.request.specs).into_iter().rev())
             .filter_map(|it| match it.subject {
@@ -29,6 +32,7 @@ pub(super) fn changes(context: &DiffContext) -> Vec<Change> {
     let mut changes: Vec<Change> =
         services.map(|(key, spec)| service_change(context, key, spec, &clashes)).collect();
     ports::refuse_swaps(&mut changes);
+    // A deploy in several steps, as with `diff --script`, frees a port before another service takes it.
     if context.request.specs.facts.is_in_steps {
         ports::accept_moves(&mut changes);
     }
@@ -104,7 +108,8 @@ fn own_service<'a>(request: &Request<'a>, new: &ServiceSpec) -> Option<Cow<'a, R
     })
 }
 
-/// Notes that a global service matches no node, and so has no task after the deploy.
+/// Adds a remark if a global service matches no node, and so has no task after the deploy. `pair` has its running and
+/// new versions, and is `None` if the service is being created.
 fn note_no_node(
     request: &Request,
     new: &ServiceSpec,
@@ -113,10 +118,13 @@ fn note_no_node(
 ) {
     let Some(cluster) = request.cluster else { return };
     let is_global = new.mode.is_per_node();
-    if !is_global || cluster.nodes.is_empty() || shortfall::matching_nodes(new, cluster) > 0 {
+    let are_nodes_known = !cluster.nodes.is_empty();
+    if !is_global || !are_nodes_known || shortfall::matching_nodes(new, cluster) > 0 {
         return;
     }
 
+    // Losing all tasks always gets the remark. A service that has none to lose gets it only if no other remark says
+    // that it isn't running.
     let is_reported = change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }));
     let has_no_task = pair.is_none() || change.tasks == Some(0);
     if stops_all_tasks(change) || (has_no_task && !is_reported) {
@@ -338,7 +346,8 @@ fn note_lost_rollback(pair: &ServicePair, change: &mut Change) {
     }
 }
 
-/// Returns the keys of the task template that changed from the `previous` spec to the running one.
+/// Returns the stack file's keys, such as `command`, that the last update changed in the task template. It went from
+/// the `previous` spec to the running one, `pair.old`.
 fn keys_of_last_update(pair: &ServicePair, previous: &ServiceSpec) -> Vec<String> {
     let previous = RunningService { spec: previous.clone(), ..RunningService::default() };
     let facts = &ServiceFacts::default();
@@ -346,11 +355,12 @@ fn keys_of_last_update(pair: &ServicePair, previous: &ServiceSpec) -> Vec<String
         ServicePair { old: &previous, new: &pair.old.spec, facts, written: None, ..*pair };
     let (fields, _) = last_update.fields();
 
-    // Several fields can have one key, as two edited `extra_hosts` do.
     let mut keys = Vec::new();
     for field in fields {
+        // Spelling out a default value, or leaving it out, doesn't change how the tasks run.
         let is_edit =
             field.path.starts_with("TaskTemplate") && field.note != Some(FieldNote::Default);
+        // Several fields can have one key, as two edited `extra_hosts` do.
         if is_edit && !keys.contains(&field.name) {
             keys.push(field.name);
         }
@@ -442,7 +452,10 @@ fn not_running(pair: &ServicePair) -> Option<Remark> {
     (!is_planned && !is_scaled_to_zero && !may_find_node).then_some(remark)
 }
 
-/// Assumes unchanged networks if their names are hidden and their number is the same.
+/// Returns the running service with the network names of `new`, for a swarm that denies access to its list of networks.
+///
+/// A running service refers to networks by ID, and only that list has their names. They are assumed to be unchanged if
+/// their number is the same. This applies to its spec, its previous spec, and those of its tasks.
 fn in_networks_of(old: &RunningService, new: &ServiceSpec) -> RunningService {
     let mut old = old.clone();
     let adopt = |task: &mut TaskSpec| {

@@ -30,8 +30,8 @@ pub(super) fn users<'a>(
 }
 
 impl Diff<'_> {
-    /// Returns the services that use an object after the deploy, or `None` if it is a service or
-    /// not all services of the swarm are known.
+    /// Returns the services that still use a network, secret or config that the deploy has `left` in the swarm. Returns
+    /// `None` if the object is a service, or if not all services of the swarm are known.
     pub fn users(&self, left: &Left) -> Option<Vec<String>> {
         let running = self.running;
         if left.object == Object::Service
@@ -49,6 +49,7 @@ impl Diff<'_> {
         let stays = |(name, _): &(&String, _)| self.halt.is_some() || !is_replaced(name);
         let others = running.services.iter().filter(stays).map(|(_, service)| &service.spec);
 
+        // A service can refer to a network by its ID instead of its name.
         let network =
             if left.object == Object::Network { running.networks.get(&left.name) } else { None };
         let id = network.map(|it| it.id.as_str()).filter(|it| !it.is_empty());
