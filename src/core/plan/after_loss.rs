@@ -5,8 +5,10 @@ use crate::plan::planner::Planner;
 use crate::plan::{DeployedStacks, Plan, Request};
 use crate::scheduler::PlacementSearch;
 
-/// Returns a `plan` as it is after the loss in [`Plan::what_if`], with the capacities and the updates that the remaining
-/// nodes allow. The other arguments are those with which [`full`](super::full) has made it.
+/// Plans the swarm that remains without the nodes that the user named with `--down` or `--drain`. The result has the
+/// capacities and the updates that the remaining nodes allow.
+///
+/// `plan` has that loss in [`Plan::what_if`]. The other arguments are those with which [`full`](super::full) made it.
 ///
 /// Returns `None` if no node is lost, or if the managers lose their quorum and accept no change.
 pub fn after_loss<'a>(
@@ -18,7 +20,9 @@ pub fn after_loss<'a>(
     let failure = plan.what_if.as_ref().filter(|it| it.has_quorum)?;
     let mut after = plan.after(failure);
     let mut cluster = after.settled_cluster();
+    // `settled_cluster` omits the swarm's settings, but counting free addresses needs its default subnet size.
     cluster.settings.clone_from(&plan.cluster.settings);
+    // Draining the lost nodes keeps the scheduler from using them.
     for node in &failure.nodes {
         cluster.nodes[*node as usize].value.availability.value = Availability::Drain;
     }

@@ -237,7 +237,8 @@ fn assume_service(
     Some((spec, ServiceUnknowns { parts: still_unknown, ..written.clone() }))
 }
 
-/// Gives an unknown part of `json` the value that it has in `old`. Returns `false` if it cannot have that value.
+/// Fills in a `part` of the new spec `json` whose value is unknown, such as `replicas: ${COUNT}`, from the running spec
+/// `old`. Returns `false` if no value of the unknown variables in `names` makes the two equal.
 fn assume_part(
     part: &UnknownSpecPart,
     old: &Value,
@@ -249,6 +250,7 @@ fn assume_part(
         return assume_item(part, items(value), names, json);
     }
 
+    // The new spec omits its unknown fields, so it already matches a running one that lacks this field.
     let Some(value) = value else { return true };
     let is_possible = may_equal(&part.value, value, names);
     if is_possible {
@@ -257,20 +259,24 @@ fn assume_part(
     is_possible
 }
 
-/// Like [`assume_part`] for an item of a list: takes an old item that the list lacks, and restores the old order.
+/// Fills in a list item with an unknown value, such as the port `${PORT}:80`, from the `old_items` of the running spec.
+/// `json` is the new spec, which omits that item. Returns `false` if it can't be any of the old ones.
 fn assume_item(
     part: &UnknownSpecPart,
     old_items: &[Value],
     names: &Placeholders,
     json: &mut Value,
 ) -> bool {
-    let own_items = items(json.pointer(part.pointer));
-    let mut free = old_items.iter().filter(|old| !own_items.iter().any(|own| is_within(own, old)));
-    let Some(item) = free.find(|old| may_equal(&part.value, old, names)) else { return false };
+    // An old item that the new spec already has is no candidate. `is_within` ignores the fields that Docker adds.
+    let new_items = items(json.pointer(part.pointer));
+    let mut unmatched =
+        old_items.iter().filter(|old| !new_items.iter().any(|new| is_within(new, old)));
+    let Some(item) = unmatched.find(|old| may_equal(&part.value, old, names)) else { return false };
 
     part.put(item.clone(), json);
-    if let Some(Value::Array(own_items)) = json.pointer_mut(part.pointer) {
-        own_items.sort_by_key(|own| old_items.iter().position(|old| is_within(own, old)));
+    // Restore the old order, because a reordered list would count as a change.
+    if let Some(Value::Array(new_items)) = json.pointer_mut(part.pointer) {
+        new_items.sort_by_key(|new| old_items.iter().position(|old| is_within(new, old)));
     }
     true
 }

@@ -50,6 +50,8 @@ pub(super) fn capacities(
     found
 }
 
+/// Computes how many more replicas of a service fit, given the room on the nodes and the free addresses of its
+/// networks. `index` is its position in the plan.
 fn capacity(
     index: usize,
     service: &Service,
@@ -64,10 +66,12 @@ fn capacity(
         let Some(free) = network.free() else { continue };
         if capacity.more.is_none_or(|more| free < more) {
             capacity.more = Some(free);
+            // The number counts the nodes that reach a limit, and this one belongs to no node.
             capacity.limits = vec![(Bottleneck::Addresses(network.name.clone()), 0)];
         }
     }
 
+    // The limit that the most nodes reach comes first.
     capacity.limits.sort_by(|(one, a), (other, b)| b.cmp(a).then_with(|| one.cmp(other)));
     Some(capacity)
 }

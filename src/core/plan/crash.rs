@@ -44,13 +44,15 @@ pub(super) fn crash(
     Crash { min_running, ..usual }
 }
 
-/// Reads from a timeline how the update of the service with this name ends. `old` are its earlier versions.
+/// Summarizes a simulated update of `service` to a failing version: how the update ends, and how many tasks keep
+/// running. `old` has the earlier specs, whose images identify the old tasks.
 pub(super) fn crashed(old: &[&ServiceSpec], service: &str, timeline: &Timeline) -> Crash {
     let Some(course) = timeline.course(service) else { return Crash::default() };
     let is_of = |image: &str, it: &ServiceSpec| it.task_template.container_spec.image == image;
     let is_old = |(state, image): &&(TaskState, Rc<str>)| {
         *state == TaskState::Running && old.iter().any(|it| is_of(image, it))
     };
+    // Prefer the status with which the update first ended. After a rollback, the last status can be "completed".
     let end = timeline.outcome(service).map(|(_, status)| status).or(course.update.as_ref());
 
     Crash {

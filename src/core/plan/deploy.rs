@@ -137,9 +137,11 @@ impl DeployInput<'_> {
 
     /// Whether deploying `spec` replaces at least one task that has not ended.
     fn replaces_tasks(&self, spec: &ServiceSpec) -> bool {
+        // A new service has no tasks, and one whose update Swarm refuses keeps them.
         let Some(service) = self.existing.get(&spec.name).filter(|it| it.refused.is_none()) else {
             return false;
         };
+        // An unfinished update can have left tasks on an older version, which even an unchanged spec replaces.
         if service.outdated.iter().any(|tasks| tasks.replaced() > 0) {
             return true;
         }
@@ -147,6 +149,7 @@ impl DeployInput<'_> {
         let mut tasks = (self.cluster.tasks.iter().flatten())
             .filter(|task| task.service.value == spec.name && task.state <= TaskState::Running);
         match service.effect {
+            // The plan describes the job as it runs in the swarm, and doesn't deploy it.
             _ if self.conditions.facts.of(spec).job_run == Some(JobRun::Current) => false,
             // Every deploy runs a job again, even if its spec is unchanged.
             _ if spec.mode.is_job() => tasks.next().is_some(),
@@ -175,6 +178,7 @@ impl DeployInput<'_> {
         size: usize,
     ) -> Vec<Timeline> {
         let containers = self.containers();
+        // A larger swarm gets fewer orders, but at least two.
         let timelines: Vec<Timeline> = (0..random_order_count(size).max(2))
             .map(|seed| self.simulate(None, &containers, TieBreaker::random(seed as u64)))
             .collect();
@@ -242,6 +246,7 @@ impl DeployInput<'_> {
                 Some(service) if needs_update(service, targets[name]) => &service.spec,
                 // The change replaces no task, so the new spec can apply from the start.
                 Some(_) => targets[name],
+                // The deploy doesn't include this service, or Swarm refuses its update.
                 None => &running.value.spec,
             }
         });
@@ -281,9 +286,11 @@ fn tasks_per_node(service: &Service) -> BTreeMap<Option<u32>, usize> {
     counts
 }
 
-/// Replaces the tasks of each service with those that it has at the end of `timeline`.
+/// Replaces the tasks of each service with those that it has at the end of `timeline`, the simulated rollout. `cluster`
+/// is the swarm before the deploy.
 pub(super) fn apply_timeline(services: &mut [Service], timeline: &Timeline, cluster: &Cluster) {
     let initial_tasks = initial_tasks(timeline);
+    // The tasks that Swarm had already told to stop must not count as replaced by the deploy.
     let mut discarded: FxHashMap<&str, Vec<&cluster::Task>> = FxHashMap::default();
     for task in cluster.tasks.iter().flatten().filter(|it| !is_desired(it.desired)) {
         discarded.entry(&task.service.value).or_default().push(task);
@@ -299,6 +306,7 @@ pub(super) fn apply_timeline(services: &mut [Service], timeline: &Timeline, clus
         let initial = initial_tasks.get(index).map_or(&[][..], Vec::as_slice);
         let discarded = discarded.remove(service.name).unwrap_or_default();
         service.tasks = final_tasks(summary, timeline, initial, discarded, cluster);
+        // Pending tasks share the message of their service, unless they are bound to a node, as global ones are.
         let unbound = summary.left.iter().find(|task| is_unassigned(task) && task.node.is_none());
         service.set_message(unbound.map(Left::sentence));
         if let Some(change) = &mut service.change {

@@ -172,7 +172,8 @@ pub(super) struct OutdatedTasks {
     tasks: Vec<RunningTask>,
 }
 
-/// Groups the outdated tasks of a service by spec. The result is empty if their specs are unknown.
+/// Returns the tasks that an unfinished update has left on older specs of a service, grouped by spec, with what
+/// deploying `new` does to each group. The result is empty if the last update finished, or their specs are unknown.
 pub(super) fn outdated_tasks(
     service: &str,
     cluster: &Cluster,
@@ -183,6 +184,7 @@ pub(super) fn outdated_tasks(
 
     let mut groups: Vec<(&TaskSpec, OutdatedTasks)> = Vec::new();
     for task in running.tasks.iter().flat_map(Tasks::wanted) {
+        // A task has a template of its own only if that differs from the service's current one.
         let Some(template) = task.template.as_deref() else { continue };
         if let Some((_, same)) = groups.iter_mut().find(|(known, _)| *known == template) {
             same.tasks.push(task.clone());
@@ -210,7 +212,8 @@ impl OutdatedTasks {
         if self.effect == Effect::Replace { self.tasks.len() } else { 0 }
     }
 
-    /// Finds these tasks among the initial tasks of `scenario`, and pairs each with its spec.
+    /// Finds these outdated tasks among those with which a simulated rollout starts, and pairs the index of each with
+    /// its old spec. The `scenario` has no task IDs, so they are matched by service, slot, node and state.
     pub(super) fn in_scenario<'s>(
         &'s self,
         scenario: &Scenario,
@@ -219,6 +222,7 @@ impl OutdatedTasks {
         let is_same_task = |own: &RunningTask, initial: &rollout::Start| {
             let node = cluster.nodes.get(initial.node as usize).map(|node| node.id.value.as_str());
             initial.service == self.spec.name
+                // A task of a global service has no slot.
                 && own.slot.is_none_or(|slot| slot == initial.slot)
                 && Some(own.node.as_str()) == node
                 && (own.state, own.desired) == (initial.state, initial.desired)

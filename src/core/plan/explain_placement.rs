@@ -57,23 +57,25 @@ fn why(service: &Service, schedule: &Schedule, scheduled: &Scheduled) -> Why {
     let mut why = exclusions(schedule, scheduled);
 
     let mut full: Vec<Room> = Vec::new();
-    let mut most = 0;
+    let mut most_tasks = 0;
     for room in schedule.candidates(scheduled) {
         why.candidates.push(room.node);
-        most = most.max(room.own_tasks);
+        most_tasks = most_tasks.max(room.own_tasks);
         if !room.is_free {
             full.push(room);
         }
     }
     why.spread = spread(service, schedule, scheduled, &why.candidates);
 
+    // Only replicas are distributed among the nodes. A global service has one task for each.
     if matches!(service.spec.mode, Mode::Replicated(_) | Mode::ReplicatedJob(_)) {
-        // A full node explains something only if it has less than an even share of the tasks.
-        let has_less = |room: &Room| room.own_tasks == 0 || room.own_tasks + 1 < most;
-        full.retain(|room| most > 0 && has_less(room));
+        // A full node explains an uneven spread if it has no task while another has, or is at least two behind.
+        let has_less = |room: &Room| room.own_tasks == 0 || room.own_tasks + 1 < most_tasks;
+        full.retain(|room| most_tasks > 0 && has_less(room));
         why.full = pending::grouped(full.iter().map(|it| schedule.verdict(scheduled, it.node)));
     }
 
+    // If the deploy keeps every running task, they are simply where they were before it.
     let mut running = service.tasks.iter().filter(|it| is_running(it)).peekable();
     why.stays = running.peek().is_some() && running.all(|it| it.fate == TaskDisposition::Kept);
     why
@@ -143,8 +145,10 @@ fn spread(
     scheduled.demand.preferences.iter().map(|it| spread_over(it, &kinds)).collect()
 }
 
-/// Sums the tasks by the value of the preference's label. `kinds` has one node of each kind, with
-/// the tasks on all nodes of that kind, or `None` if none of them is eligible.
+/// Counts the tasks for each value of the label in a preference such as `spread: node.labels.zone`.
+///
+/// Nodes with the same labels and other properties are of one kind. `kinds` has one node of each, with the number of
+/// tasks on all of them, or `None` if none of them is eligible.
 fn spread_over(preference: &Preference, kinds: &[(&Node, Option<usize>)]) -> Spread {
     let mut values: BTreeMap<String, usize> = BTreeMap::new();
     let mut idle = BTreeSet::new();
@@ -157,6 +161,7 @@ fn spread_over(preference: &Preference, kinds: &[(&Node, Option<usize>)]) -> Spr
         }
     }
 
+    // A value is idle if only ineligible nodes have it. Swarm still assigns it a share, which skews the spread.
     let idle = idle.into_iter().filter(|it| !values.contains_key(*it));
     let idle = idle.map(str::to_owned).collect();
     Spread { label: preference.to_string(), values, idle }

@@ -245,29 +245,32 @@ const FAILURE_BUDGET: usize = 50_000_000;
 /// The maximum number of managers for which every pair is tried. Real swarms rarely exceed seven.
 const MAX_PAIRED_MANAGERS: usize = 30;
 
-/// Returns the losses to simulate and the number that were skipped. `size` is the number of nodes
-/// and tasks.
+/// Returns the losses to simulate, of zones, physical hosts, single nodes and pairs of managers. Also returns how many
+/// were skipped. `size` is the number of nodes and tasks.
 ///
-/// If there are too many losses, those of single workers are skipped first. A loss that the policy
-/// covers is never skipped.
+/// If there are too many losses, those of single workers are skipped first. A loss that the user's `policy` requires
+/// the stack to survive is never skipped.
 pub(super) fn candidates(cluster: &Cluster, size: usize, policy: &Policy) -> (Vec<Lost>, usize) {
     let mut losses = zone_and_host_losses(cluster, policy);
 
     let managers = Quorum::of(cluster).reachable;
     losses.extend(managers.iter().map(|it| Lost::Node(*it)));
+    // The number of pairs grows quadratically, so only the first managers are paired.
     let paired = &managers[..managers.len().min(MAX_PAIRED_MANAGERS)];
     for (at, one) in paired.iter().enumerate() {
         losses.extend(paired[at + 1..].iter().map(|other| Lost::Managers(*one, *other)));
     }
 
+    // Add the other nodes, except those that are already down.
     for (index, node) in (0..).zip(&cluster.nodes) {
         if node.state.value != NodeStatus::Down && managers.binary_search(&index).is_err() {
             losses.push(Lost::Node(index));
         }
     }
 
-    let room = FAILURE_BUDGET / size.max(1);
-    let over_budget = room.min(losses.len())..;
+    // Each loss costs about `size`. The workers were added last, so they are the first to exceed the budget.
+    let affordable = FAILURE_BUDGET / size.max(1);
+    let over_budget = affordable.min(losses.len())..;
     let left_out =
         losses.extract_if(over_budget, |it| policy.covering(it, cluster).is_none()).count();
     losses.sort();
@@ -332,9 +335,8 @@ fn running_tasks_by_node(
 }
 
 impl<'t, 'a> FailureSimulator<'t, 'a> {
-    /// Prepares to simulate losses in `settled`, the cluster as it is after the deploy.
-    ///
-    /// `facts` has an item for each of the `services`. `standing` is the scheduler that places the replacements.
+    /// Prepares to simulate the loss of nodes in `settled`, the cluster as it is after the deploy. `facts` has an item
+    /// for each of the `services`.
     pub(super) fn new(
         settled: &'t Cluster,
         services: &'t [Service<'a>],
@@ -351,6 +353,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             services,
             quorum,
             conditions,
+            // This scheduler places the replacements of the lost tasks.
             standing: NodeLossSimulator::new(&specs, settled, options),
             tasks,
             running: services.iter().map(Service::running).collect(),

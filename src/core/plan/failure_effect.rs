@@ -30,18 +30,24 @@ pub enum Outage {
 }
 
 impl Outage {
-    /// Returns what a failure does to the service of a `hit`, unless its clients hardly notice.
+    /// Returns the worst thing that a loss of nodes does to one service, or `None` if its clients hardly notice.
+    ///
+    /// `hit` has the service's numbers of running tasks: `before` the loss, `at_once` when it happens, and `after`
+    /// Swarm has replaced what it can.
     fn of(plan: &Plan, failure: &Failure, hit: &Hit) -> Option<Self> {
         let mode = &plan.services[hit.service].spec.mode;
         let moves = failure.moves_of(hit.service);
         Some(match hit.after {
+            // A job is meant to end, so it has no downtime.
             _ if mode.is_job() => return None,
+            // A replacement starts without the data in a named volume or a bind mount of the lost node.
             _ if moves.iter().any(|it| plan.starts_with_empty_volume(it)) => Self::WithoutData,
             _ if moves.iter().any(DisplacedTask::leaves_data) => Self::WithoutHostPath,
             0 if moves.iter().any(|it| it.outcome == Outcome::NotRestarted) => Self::NotRestarted,
             0 => Self::UntilNodeReturns,
             _ if hit.at_once == 0 => Self::UntilReplaced,
-            // A global service is expected to lose its task with the node.
+            // Fewer tasks run than before. That says nothing about the service if the managers have lost their quorum
+            // and replace no task at all. A global service is expected to lose its task with the node.
             after if after < hit.before && failure.has_quorum && !mode.is_per_node() => {
                 Self::FewerTasks
             }
@@ -68,16 +74,19 @@ pub struct GuessedPlacement {
 }
 
 impl GuessedPlacement {
-    /// Returns `None` if the service has tasks on several nodes, or can only be where the plan has it.
+    /// Describes a service that runs on one node, if the plan could only guess which. The loss of any of its possible
+    /// nodes might then hit it. Returns `None` if it has tasks on several nodes, or can only be where the plan has it.
     fn of(service: &Service, plan: &Plan) -> Option<Self> {
         let candidates = &service.why.as_ref()?.candidates;
+        // For a constraint such as `node.hostname == ${DB_NODE}`, the simulation has assumed a value.
         let assumed = &plan.facts.of(service.spec).assumed_constraints;
         let is_pinned = !assumed.is_empty() && candidates.len() == 1;
         let is_single = service.wanted() == 1 && !service.spec.mode.is_per_node();
-        if !(is_single || is_pinned)
-            || service.running() == 0
-            || service.one_shot(&plan.services).is_some()
-        {
+        if !(is_single || is_pinned) {
+            return None;
+        }
+        // A service that doesn't run, or that ends as a migration does, has no task to lose.
+        if service.running() == 0 || service.one_shot(&plan.services).is_some() {
             return None;
         }
 
@@ -88,6 +97,7 @@ impl GuessedPlacement {
         };
         nodes.retain(|node| is_large_enough(*node, service, plan));
         nodes.sort_unstable();
+        // Swarm can't move a pinned service, and doesn't replace a task with `condition: none`.
         let stays_down = is_pinned || !is_restarted(service.spec, TaskState::Running);
         let has_data =
             !node_local_storage(service.spec, &plan.cluster.facts.shared_paths).is_empty();
@@ -210,7 +220,8 @@ impl FailureModel {
         }
     }
 
-    /// Narrows the failures of a plan to the services with these full `names`, and the outages of those that they need.
+    /// Narrows the simulated node failures of a plan to what concerns the services with these full `names`, for a
+    /// report about only some stacks of a swarm. The services that they need, such as a database, concern them too.
     pub fn select(&mut self, plan: &mut Plan, names: &FxHashSet<&str>) {
         let selected: BTreeSet<_> =
             (0..plan.services.len()).filter(|it| names.contains(plan.services[*it].name)).collect();
@@ -218,37 +229,39 @@ impl FailureModel {
         self.unrelated = (0..plan.services.len()).filter(|it| !concerned.contains(it)).collect();
         self.guessed.retain(|it, _| concerned.contains(it));
 
+        // Take the failures out, so that they can be edited while the rest of the plan is read.
         let mut failures = std::mem::take(&mut plan.failures);
         let mut what_if = plan.what_if.take();
+        // A selected service with reservations can take the room that the replacement of another's task needs.
         let rivals: Vec<_> =
             selected.iter().copied().filter(|it| reserves(plan.services[*it].spec)).collect();
         for failure in failures.iter_mut().chain(&mut what_if) {
-            let mut shown = FxHashSet::default();
-            let mut stops_unrelated = false;
-            for hit in &failure.hits {
-                let stops =
-                    || Outage::of(plan, failure, hit).is_some_and(|it| it != Outage::FewerTasks);
-                let is_needed_and_unreachable = || {
-                    concerned.contains(&hit.service)
-                        && (stops() || has_only_closed_ports(plan, failure, hit))
-                };
-                if selected.contains(&hit.service)
+            // A hit is a service that has tasks on the lost nodes.
+            let stops = |hit: &Hit| {
+                Outage::of(plan, failure, hit).is_some_and(|it| it != Outage::FewerTasks)
+            };
+            let is_needed_and_unreachable = |hit: &Hit| {
+                concerned.contains(&hit.service)
+                    && (stops(hit) || has_only_closed_ports(plan, failure, hit))
+            };
+            let (kept, omitted): (Vec<&Hit>, Vec<&Hit>) = failure.hits.iter().partition(|&hit| {
+                selected.contains(&hit.service)
                     || is_crowded_out(hit.service, &rivals, plan, failure)
-                    || is_needed_and_unreachable()
-                {
-                    shown.insert(hit.service);
-                } else if !stops_unrelated {
-                    stops_unrelated =
-                        stops() || !host_ports(&plan.services[hit.service]).is_empty();
-                }
-            }
-            if stops_unrelated {
+                    || is_needed_and_unreachable(hit)
+            });
+
+            // Remember if an omitted service stops or loses a host port, so that the failure doesn't look harmless.
+            let has_host_ports = |hit: &Hit| !host_ports(&plan.services[hit.service]).is_empty();
+            if omitted.into_iter().any(|hit| stops(hit) || has_host_ports(hit)) {
                 self.stopping_unrelated.insert(failure.lost.clone());
             }
+
+            let shown: FxHashSet<usize> = kept.iter().map(|it| it.service).collect();
             failure.moves.retain(|it| shown.contains(&it.service));
             failure.hits.retain(|it| shown.contains(&it.service));
         }
 
+        // A failure that only harms omitted services doesn't violate the `survive` setting of this report.
         plan.breaches.retain(
             |it| !matches!(it, Breach::Failure { failure, .. } if failures[*failure].is_survived()),
         );
@@ -310,18 +323,22 @@ impl FailureModel {
         self.unlisted.contains(&service)
     }
 
-    /// Returns the effect of one of the plan's failures, or of a step of its maintenance.
+    /// Returns what a loss of nodes means for clients: which services stop, which host ports close, and which reverse
+    /// proxies go down. `failure` is one of the plan's failures, or a step of its maintenance.
     pub fn effect(&self, plan: &Plan, failure: &Failure) -> FailureEffect<'_> {
         let mut effect = FailureEffect {
             stops_unrelated: self.stopping_unrelated.contains(&failure.lost),
             ..FailureEffect::default()
         };
+        // A hit is a service that has tasks on the lost nodes.
         for hit in &failure.hits {
             effect.outages.extend(Outage::of(plan, failure, hit).map(|it| (hit.service, it)));
             let ports = host_ports(&plan.services[hit.service]);
             effect.closed_ports.extend((!ports.is_empty()).then_some((hit.service, ports)));
         }
 
+        // A service behind proxies is cut off if the loss takes every task of all of them. `unrelated` services are
+        // outside the stacks that the report is about.
         let is_down = |service: &usize| failure.hit_of(*service).is_some_and(|it| it.at_once == 0);
         let routed = self
             .links
@@ -333,6 +350,7 @@ impl FailureModel {
         effect.stops_all_routes = !cut_off.is_empty() && reachable.is_empty();
         effect.stopped_proxies = cut_off.into_iter().flatten().copied().collect();
 
+        // If the plan has only guessed the node of a service, it may really be on a lost one.
         for (service, guessed) in &self.guessed {
             if failure.hit_of(*service).is_none()
                 && failure.nodes.iter().any(|it| guessed.nodes.binary_search(it).is_ok())

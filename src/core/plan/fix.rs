@@ -85,17 +85,20 @@ impl<'a> PendingFixes<'a> {
         }
     }
 
-    /// Returns the fixes that help a service, sorted by the number of tasks that stay pending.
+    /// Returns the fixes that help a service with pending tasks, sorted by the number of tasks that each `leaves`
+    /// pending. `reasons` say why the nodes refuse them.
     pub(super) fn remedies(&self, service: &Service, reasons: &[Reason]) -> Vec<Remedy> {
         let mut remedies: Vec<Remedy> = Vec::new();
         let before = service.waiting();
         remedies.extend(self.activate(service, reasons));
-        remedies.extend(self.label(service, reasons));
+        remedies.extend(self.add_labels(service, reasons));
         remedies.extend(self.lower_reservations(service, reasons));
-        remedies.extend(self.max_replicas(service, reasons));
+        remedies.extend(self.raise_max_replicas(service, reasons));
         remedies.extend(self.add_nodes(service, reasons));
         remedies.retain(|it| it.leaves < before);
 
+        // Scaling down to the running tasks helps only if they also fit with the new spec. After a stalled update,
+        // they can still have the old one.
         if self.fit_after_update(service) {
             remedies.extend(fewer_replicas(service));
         }
@@ -146,16 +149,18 @@ impl<'a> PendingFixes<'a> {
         .map(|(nodes, leaves)| Remedy { fix: Fix::Activate { nodes }, leaves })
     }
 
-    fn label(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
-        let is_label = |it: &UnmetNodeRequirement| matches!(it, UnmetNodeRequirement::Constraint { text } if label(text).is_some());
-        let mut nodes = nodes_that_lack(reasons, is_label);
+    /// Suggests labeling nodes that refuse the pending tasks only because of constraints such as
+    /// `node.labels.disk == ssd`. Each of the `reasons` is a group of nodes that refuse them for the same causes.
+    fn add_labels(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
+        let missing_label = |requirement: &UnmetNodeRequirement| match requirement {
+            UnmetNodeRequirement::Constraint { text } => label(text),
+            _ => None,
+        };
+        let mut nodes = nodes_that_lack(reasons, |it| missing_label(it).is_some());
+        // The fix gives all its nodes the same labels, so it uses only the first such group.
         let first = reasons.iter().find(|it| it.nodes.first() == nodes.first())?;
         let lacks = first.refusals.iter().flat_map(|it| &it.lacks);
-        let labels: Vec<(String, String)> = lacks
-            .filter_map(|it| {
-                if let UnmetNodeRequirement::Constraint { text } = it { label(text) } else { None }
-            })
-            .collect();
+        let labels: Vec<(String, String)> = lacks.filter_map(missing_label).collect();
 
         nodes.retain(|it| first.nodes.contains(it));
         // Prefer nodes on which no existing label would be overwritten.
@@ -227,8 +232,8 @@ impl<'a> PendingFixes<'a> {
         remedies
     }
 
-    /// Returns the largest multiple of `step` that can be reserved without pending tasks, if any. It
-    /// does not take the room of other services.
+    /// Returns the largest multiple of `step` below the reservation `now` with which all tasks of the service fit, and
+    /// no more tasks of other services stay pending. `set` writes the amount to the CPU or memory reservation.
     fn largest_reservation(
         &self,
         service: &Service,
@@ -248,7 +253,12 @@ impl<'a> PendingFixes<'a> {
         })
     }
 
-    fn max_replicas(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
+    /// Suggests the lowest `max_replicas_per_node` that leaves the fewest tasks pending. Returns `None` if no node
+    /// refuses a task because of that limit.
+    fn raise_max_replicas(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
+        /// How many higher limits are tried. Each one places the whole stack again.
+        const MAX_INCREASE: u64 = 8;
+
         let mut lacks = reasons.iter().flat_map(|it| &it.refusals).flat_map(|it| &it.lacks);
         let now = lacks.find_map(|it| match it {
             UnmetNodeRequirement::MaxReplicas { limit } => Some(*limit),
@@ -256,7 +266,8 @@ impl<'a> PendingFixes<'a> {
         })?;
 
         let mut best: Option<Remedy> = None;
-        for least in now + 1..=now.saturating_add(8).min(service.wanted()) {
+        // A limit above the number of replicas can't help any further.
+        for least in now + 1..=now.saturating_add(MAX_INCREASE).min(service.wanted()) {
             let mut spec = service.spec.clone();
             spec.task_template.placement.as_mut()?.max_replicas = least;
             let leaves = self.count_pending(service.name, Some(&spec), &self.empty);

@@ -63,6 +63,9 @@ fn update(it: Update) -> FrozenValue<'static, Update> {
     })
 }
 
+/// Turns the summary of a rollout into a closure that rebuilds it, so that threads can share it despite its `Rc`s.
+///
+/// `freeze!` clones the fields before the semicolon. Those after it hold an `Rc`, and each names its conversion.
 fn course(it: RolloutSummary) -> FrozenValue<'static, RolloutSummary> {
     let state = |(state, image): (TaskState, _)| -> FrozenValue<_> {
         let image = text(image);

@@ -22,7 +22,8 @@ pub struct HostPortMove {
 }
 
 impl HostPortMove {
-    /// Returns the move that new constraints force, by comparing the nodes that they allow.
+    /// Returns the ports in host mode that `new` constraints take to other nodes, as when `node.hostname == edge1`
+    /// becomes `node.hostname == edge2`. Clients that use the address of the old node lose them.
     pub(crate) fn planned(
         running: &RunningService,
         new: &ServiceSpec,
@@ -33,6 +34,7 @@ impl HostPortMove {
             return None;
         }
         let ports = kept_ports(old, new)?;
+        // Without a list of nodes, only two constraints on the hostname can show a move.
         let Some(cluster) = cluster else {
             let (from, to) = pinned_host(old).zip(pinned_host(new))?;
             let is_move = !from.eq_ignore_ascii_case(&to);
@@ -44,6 +46,7 @@ impl HostPortMove {
             });
         };
 
+        // The ports are on the nodes that have a task. If the tasks are unknown, they can be on any allowed node.
         let tasks = running.tasks.iter().flat_map(Tasks::wanted);
         let occupied = tasks.map(|it| it.node.as_str()).filter(|it| !it.is_empty());
         let before =
@@ -58,6 +61,7 @@ impl HostPortMove {
             return None;
         }
         let moved = Self::between(ports, &before, &after, cluster)?;
+        // A global service runs on all the new nodes. For replicas, the scheduler chooses among them.
         Some(Self { is_choice: !is_global, ..moved })
     }
 

@@ -67,6 +67,7 @@ fn reserve_generic(load: &mut Load, demand: &Demand) {
     }
 }
 
+/// Returns the load of a node without tasks, which has only its total CPUs, memory and generic resources, such as GPUs.
 fn empty(node: &Node) -> Load {
     let total = |total| Share { total, ..Share::default() };
     let mut generic: Vec<(String, Share)> = Vec::new();
@@ -75,6 +76,7 @@ fn empty(node: &Node) -> Load {
             Amount::Count(count) => *count,
             Amount::Named(names) => names.len() as i64,
         };
+        // A node can list one kind of resource several times.
         match generic.iter_mut().find(|(kind, _)| *kind == it.kind) {
             Some((_, share)) => share.total = share.total.map(|it| it.saturating_add(count)),
             None => generic.push((it.kind.clone(), total(Some(count)))),

@@ -244,16 +244,19 @@ impl<'a> Swarm<'a> {
         drain
     }
 
-    /// Drains a node and makes it active again.
+    /// Advances the swarm by the maintenance of one node, which is drained and made active again. `drain` is the
+    /// simulated effect of draining it. The caller fills in the services that have to be spread first.
     fn apply_step(&mut self, node: u32, drain: Failure) -> MaintenanceStep {
         self.drain_and_restore(&drain.moves);
 
+        // A node that was drained before the maintenance began is made active only if services wait for it.
         let mut awaited_by = Vec::new();
         if let Some((active, waiting)) = self.activated(node) {
             *self = active;
             awaited_by = waiting;
         }
 
+        // For each service that had tasks on the node, count those that run after this step.
         let restored = drain.hits.iter().map(|it| self.services[it.service].running()).collect();
         MaintenanceStep {
             node,
@@ -276,7 +279,8 @@ impl<'a> Swarm<'a> {
         active.settled.nodes[node as usize].value.availability.value = Availability::Active;
         active.drain_and_restore(&[]);
 
-        // A global service gains a task on any node, but waits only if it has none.
+        // A service waits if it has pending tasks. A global one gains a task on any node, so it waits only if it has
+        // none. A service that is meant to end, such as a migration, doesn't count.
         let waits = |it: &Service| {
             (it.waiting() > 0 || it.running() == 0) && it.one_shot(&self.services).is_none()
         };
@@ -327,12 +331,14 @@ impl<'a> Swarm<'a> {
         limited
     }
 
-    /// Applies the moves of a drain, and then schedules the tasks that waited for the node.
+    /// Applies the `moves` of the tasks on a drained node. Then runs the scheduler with that node available, as it is
+    /// after its maintenance, so that pending tasks can use it.
     fn drain_and_restore(&mut self, moves: &[DisplacedTask]) {
         for moves in moves.chunk_by(|a, b| a.service == b.service) {
             apply_moves(&mut self.services[moves[0].service], moves);
         }
 
+        // The scheduler reads the tasks from the cluster `settled`, so that is kept in step with `services`.
         self.settled.tasks = Some(place::settled_tasks(&self.services, &self.settled).into());
         let specs: Vec<&ServiceSpec> = self.services.iter().map(|it| it.spec).collect();
         let schedule = scheduler::schedule(&specs, &self.settled, &self.options);
@@ -341,8 +347,10 @@ impl<'a> Swarm<'a> {
             self.services.iter_mut().zip(schedule.services).enumerate()
         {
             service.tasks = scheduled.tasks;
+            // Swarm doesn't refill a slot that has used up its `max_attempts`.
             service.tasks.retain(|task| !self.given_up.contains(&(index, task.slot)));
         }
+        // The scheduler's state borrows the cluster.
         drop(schedule.state);
         self.settled.tasks = Some(place::settled_tasks(&self.services, &self.settled).into());
     }

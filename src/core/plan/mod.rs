@@ -210,7 +210,8 @@ pub fn full<'a>(
     Plan { services, breaches, ..plan }
 }
 
-/// Like [`full`], with only the parts that explain and remedy a shortage. Rules take their helps from it.
+/// Plans a deploy like [`full`], but computes only why tasks find no node, and which changes would help. `shortage`
+/// says when they find none. Lint rules take their suggestions from the result.
 pub fn with_remedies<'a>(
     request: &Request<'a>,
     stacks: &DeployedStacks<'a>,
@@ -220,6 +221,7 @@ pub fn with_remedies<'a>(
 ) -> Plan<'a> {
     let planner = Planner::new(request, stacks, search);
     let mut placed = planner.place();
+    // An abridged plan would skip the search for remedies.
     let mut plan = Plan { is_abridged: false, ..Plan::empty(request) };
     match shortage {
         Shortage::Now => planner.explain_pending(&placed, &mut plan),
@@ -277,7 +279,8 @@ pub fn after_deploys(
 }
 
 impl<'a> Plan<'a> {
-    /// Returns an abridged plan without any service or result.
+    /// Returns a plan without any service or result. It is marked as abridged, which says that the slower simulations
+    /// are missing.
     fn empty(request: &Request<'a>) -> Self {
         Self {
             stack: request.stack,

@@ -66,6 +66,8 @@ impl Proxy {
         }
     }
 
+    /// Whether a service asks this kind of reverse proxy for a route, through the labels or the variable that the proxy
+    /// reads.
     fn is_asked_for_by(self, spec: &ServiceSpec) -> bool {
         let has_labels = |prefix: &str| {
             let labels = spec.labels.iter().filter(|(name, _)| name.starts_with(prefix));
@@ -84,10 +86,12 @@ impl Proxy {
     }
 }
 
-/// Returns the links of each service.
+/// Finds for each service which others it calls, which call it, and which reverse proxies forward requests to it.
+/// `known` has what the stack files and configs show about that.
 pub(super) fn links(services: &[Service], known: &KnownLinks) -> Vec<Links> {
     let mut links = vec![Links::default(); services.len()];
     let names = DnsNames::of(services);
+    // A service calls the others whose hostnames are in its variables, its command or its configs.
     for (caller, service) in services.iter().enumerate() {
         let mut hosts = hosts_in_settings(service.spec, known, &names);
         hosts.extend(known.in_configs.get(service.name).into_iter().flatten().map(String::as_str));
@@ -99,6 +103,7 @@ pub(super) fn links(services: &[Service], known: &KnownLinks) -> Vec<Links> {
         }
     }
 
+    // A service with labels such as `traefik.*` is served by the proxies of that kind that can reach it.
     for kind in Proxy::ALL {
         let proxies: Vec<_> =
             (0..services.len()).filter(|it| kind.runs_in(services[*it].spec)).collect();
@@ -106,26 +111,31 @@ pub(super) fn links(services: &[Service], known: &KnownLinks) -> Vec<Links> {
             links.iter_mut().zip(services).filter(|(_, it)| kind.is_asked_for_by(it.spec))
         {
             let serves = |proxy: &Service| {
+                // A proxy can be limited to the labels of some services. Without an entry, it may read all.
+                let read = known.read_by_proxy.get(proxy.name);
                 may_share_network(service.spec, proxy.spec)
-                    && known
-                        .read_by_proxy
-                        .get(proxy.name)
-                        .is_none_or(|it| it.contains(service.name))
+                    && read.is_none_or(|it| it.contains(service.name))
             };
             own.proxies.extend(proxies.iter().filter(|it| serves(&services[**it])));
         }
     }
+
+    // Explicit routes, such as those in a proxy's config file, add more proxies and needs.
     for route in &known.routes {
         add_route(route, &names, &mut links);
     }
     links
 }
 
-/// Gives the backends of a route their proxy, and records what else the route needs.
+/// Records in `links` which services depend on which because of one route of a reverse proxy.
+///
+/// Its `backends` get the requests. They need the proxy, and the `logins` that approve each request, as with Traefik's
+/// `forwardAuth`. Its `owner` is the service whose labels define the route, and needs both backends and logins.
 fn add_route(route: &RouteLinks, names: &DnsNames, links: &mut [Links]) {
     let Some(proxy) = names.index_of(&route.proxy) else { return };
     let resolve = |hosts: &[String]| -> Vec<usize> {
         let found = hosts.iter().flat_map(|it| names.resolve(it, &names.services[proxy]));
+        // A route back to the proxy itself adds no dependency.
         found.filter(|it| *it != proxy).collect()
     };
     let (backends, logins) = (resolve(&route.backends), resolve(&route.logins));
@@ -150,16 +160,20 @@ fn without_tasks(host: &str) -> &str {
     host.trim_prefix("tasks.")
 }
 
-/// Returns the hosts that the stack file of a service names, or else the service names in its variables and arguments.
+/// Returns the hosts that a service connects to according to its variables and arguments, such as `db` for
+/// `DATABASE_URL=postgres://db/shop`.
 fn hosts_in_settings<'a>(
     spec: &'a ServiceSpec,
     known: &'a KnownLinks,
     names: &DnsNames,
 ) -> Vec<&'a str> {
+    // If the service has a stack file, its hosts have already been found there.
     if let Some(hosts) = known.in_settings.get(&spec.name) {
         return hosts.iter().map(String::as_str).collect();
     }
 
+    // Otherwise, look for the DNS names of services. One counts only where a host is expected: in a URL, before a port,
+    // or as the value of a name such as `DB_HOST`.
     let container = &spec.task_template.container_spec;
     let hosts = container.env.iter().chain(&container.args).flat_map(|setting| {
         let words = setting.split(|it: char| !it.is_alphanumeric() && !"-_.".contains(it));

@@ -29,7 +29,8 @@ impl OneShot {
         delay > LONGEST_BACKOFF
     }
 
-    /// Returns `None` for a service that is meant to keep running. `all` are the services that might connect to it.
+    /// Classifies a service whose tasks are meant to end, such as a migration or a nightly backup. Returns `None` for
+    /// one that is meant to keep running. `all` are the services that might connect to it, which suggests a server.
     pub fn of<'a>(
         spec: &ServiceSpec,
         all: impl IntoIterator<Item = &'a ServiceSpec>,

@@ -34,14 +34,15 @@ impl Waits {
     }
 }
 
-/// Deploys the services in the worse order to find out why a task stays pending. Returns `None` if
-/// the result also depends on Swarm's random choice among equal nodes.
+/// Explains why a task stays pending if Docker creates the `wanted` services in an unlucky order. `matters` has that
+/// order in `worse`, and the services with pending tasks in `waiting`. Only the first of them is explained.
 pub(super) fn waits(
     wanted: &[&ServiceSpec],
     cluster: &Cluster,
     options: &Options,
     matters: &OrderMatters,
 ) -> Option<Waits> {
+    // The result also depends on Swarm's random choice among equal nodes, so the order alone may not reproduce it.
     if matters.is_luck {
         return None;
     }
@@ -51,6 +52,7 @@ pub(super) fn waits(
     let ordered: Vec<&ServiceSpec> = matters.worse.iter().map(|it| wanted[*it]).collect();
     let schedule = scheduler::schedule(&ordered, cluster, &options);
     let service = schedule.service(&wanted[affected].name)?;
+    // `near` says why each eligible node refuses the task.
     let near = grouped(schedule.near(service));
     Some(Waits::new(service.sentence()?, near))
 }
@@ -158,10 +160,13 @@ impl OrderFixes<'_> {
         self.fits_in_every_order(&all, self.positions, self.options)
     }
 
-    /// Suggests keeping a service without local data off a node that the affected service needs.
+    /// Suggests a constraint that keeps another service off a node, so that all tasks fit in every order of the deploy.
+    /// `affected` is the index of the service that stays pending in an unlucky order.
     fn keep_off(&self, affected: usize, schedule: &scheduler::Schedule) -> Option<Fix> {
         let own = schedule.services.get(affected)?;
+        // A service with data on its node would leave that data behind.
         let can_move = |spec: &ServiceSpec| node_local_storage(spec, self.shared_paths).is_empty();
+        // Each attempt searches the orders again, so try only the first nodes that the affected service can use.
         for node in schedule.near(own).map(|it| it.node).take(MAX_NODES) {
             let name = &self.cluster.nodes[node as usize].hostname.value;
             let others =

@@ -56,12 +56,14 @@ pub(super) fn pending(
         services.filter_map(|(index, service)| explain(index, service, schedule)).collect();
     let Some(fixes) = fixes else { return found };
 
-    let most = max_fixed_services(&placed.settled, &placed.services);
+    // Trying a fix places the stack again, so in a large swarm only some services get that search. The rest get the
+    // one remedy that needs no simulation.
+    let max_searches = max_fixed_services(&placed.settled, &placed.services);
     for (turn, at) in fix_order(&found).into_iter().enumerate() {
-        let it = &mut found[at];
-        let service = &placed.services[it.service];
-        it.remedies = if turn < most {
-            fixes.remedies(service, &it.reasons)
+        let pending = &mut found[at];
+        let service = &placed.services[pending.service];
+        pending.remedies = if turn < max_searches {
+            fixes.remedies(service, &pending.reasons)
         } else {
             fix::fewer_replicas(service).into_iter().collect()
         };

@@ -71,8 +71,10 @@ pub(super) fn place<'a>(
     settle(&wanted, existing, &first, cluster, options, conditions)
 }
 
-/// Like [`place`], for a `deploy` in which the `changed` specs replace those of the same name. It takes less time, and
-/// doesn't count ties between nodes. The `empty` cluster can have other nodes than the deploy.
+/// Places the tasks of a `deploy` in which the `changed` specs replace those of the same name, to try out a fix. It
+/// takes less time than [`place`], and doesn't count ties between nodes.
+///
+/// `empty` is the cluster with the scheduler's state before the deploy. A fix can have given it other nodes.
 pub(super) fn place_variant<'a>(
     deploy: &DeployInput<'a>,
     changed: &[&'a ServiceSpec],
@@ -85,8 +87,10 @@ pub(super) fn place_variant<'a>(
     let changed_spec_for =
         |spec: &ServiceSpec| changed.iter().copied().find(|it| it.name == spec.name);
     let wanted = deploy.wanted.iter().map(|it| changed_spec_for(it).unwrap_or(it));
+    // A service keeps its running spec if Swarm rejects the update.
     let wanted: Vec<_> = wanted.map(|it| accepted_spec(it, &existing, empty.cluster)).collect();
 
+    // This schedule only adds and removes tasks. `settle` continues with the rolling updates.
     let first = empty.replay(&wanted, options, conditions.trial).finish();
     settle(&wanted, existing, &first, empty.cluster, options, conditions)
 }
@@ -107,8 +111,8 @@ fn settle<'a>(
     PlacedServices { services, settled, existing, timeline, random_timelines: Vec::new() }
 }
 
-/// Returns the numbers of pending tasks of service `name` and of all other services, without building
-/// the resulting cluster.
+/// Simulates a deploy of the `wanted` specs, and returns the numbers of pending tasks of service `name` and of all
+/// other services. `empty` is the cluster with the scheduler's state before the deploy.
 pub(super) fn waiting(
     name: &str,
     wanted: &[&ServiceSpec],
@@ -119,7 +123,7 @@ pub(super) fn waiting(
     let cluster = empty.cluster;
     let (wanted, existing) = accepted_specs(wanted, cluster, conditions);
     let first = empty.replay(&wanted, options, conditions.trial);
-    // In an empty swarm no task is replaced or removed, so nothing changes later.
+    // In a swarm without tasks, none is replaced or removed, so this first schedule is final.
     if existing.is_empty()
         && !cluster.has_tasks()
         && let Some(service) = wanted.iter().position(|it| it.name == name)
@@ -253,18 +257,21 @@ fn current_shortfall(service: &Service, cluster: &Cluster) -> Option<Down> {
     (desired > 0).then_some(Down { running, tasks: desired, error })
 }
 
-/// Returns the old specs of the services whose update stalled with most tasks on the old version.
+/// Returns the old specs of the services whose simulated update stalled with most tasks on the old version.
+///
+/// Later simulations have one spec for each service, and should use the reservations that most of its tasks hold.
 fn stalled_specs<'b>(
     timeline: &Timeline,
     existing: &'b ExistingServices,
 ) -> BTreeMap<&'b str, &'b ServiceSpec> {
     let mut old = BTreeMap::new();
     for course in &timeline.services {
-        // A pending task reserves nothing.
+        // `left` has the tasks at the end of the rollout. Skip the pending ones, which reserve nothing.
         let assigned = || course.left.iter().filter(|it| it.state >= TaskState::Assigned);
-        let current = assigned().filter(|it| it.is_current).count();
+        let updated = assigned().filter(|it| it.is_current).count();
         let Some((name, before)) = existing.get_key_value(&course.service) else { continue };
-        if before.effect == Effect::Replace && current * 2 < assigned().count() {
+        let is_mostly_old = updated * 2 < assigned().count();
+        if before.effect == Effect::Replace && is_mostly_old {
             old.insert(name.as_str(), &before.spec);
         }
     }
@@ -281,7 +288,8 @@ fn specs_by_name<'a>(
     running.chain(wanted.iter().map(|it| (it.name.as_str(), *it))).collect()
 }
 
-/// Assigns pending tasks to the nodes that they get in the `second` schedule.
+/// Assigns pending tasks to the nodes that they get in the `second` schedule, which ran after the tasks that the deploy
+/// removes had released their resources.
 fn apply_second_schedule(services: &mut [Service], second: &Schedule) {
     for (service, later) in services.iter_mut().zip(&second.services) {
         let mut found: FxHashMap<_, _> = FxHashMap::default();

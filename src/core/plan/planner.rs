@@ -33,6 +33,8 @@ pub(super) struct Planner<'p, 'a> {
 }
 
 impl<'p, 'a> Planner<'p, 'a> {
+    /// Collects the inputs that all steps of planning share. `search` has the best order in which to deploy the
+    /// services of the `stacks`.
     pub(super) fn new(
         request: &'p Request<'a>,
         stacks: &'p DeployedStacks<'a>,
@@ -71,7 +73,8 @@ impl<'p, 'a> Planner<'p, 'a> {
         }
     }
 
-    /// Adds an order in which more tasks stay pending, if the search found one, and ways to avoid it.
+    /// Adds to the plan an order of creating the services in which more tasks stay pending, if the search found one,
+    /// with its cause and ways to avoid it. `is_shown` says by name whether the report covers a service.
     pub(super) fn explain_order(
         &self,
         placed: &PlacedServices,
@@ -81,7 +84,8 @@ impl<'p, 'a> Planner<'p, 'a> {
         let Self { wanted, options, .. } = self;
         plan.order = self.search.order_matters(&|index| is_shown(&wanted[index].name));
 
-        // The explanation and the remedies do not simulate rolling updates.
+        // The explanation and the remedies do not simulate rolling updates, so skip them if the deploy has any (a
+        // `timeline`). They are also too slow for a very large swarm, whose plan is abridged.
         if let Some(order) = &plan.order
             && placed.timeline.is_none()
             && !plan.is_abridged

@@ -64,7 +64,7 @@ impl Survive {
     pub const WORDS: [&str; 5] =
         ["any-node", "any-manager", "any-two-managers", "any-zone", "any-host"];
 
-    /// Parses a keyword, or the name of a node or zone of the cluster.
+    /// Parses a value of the `survive` setting: a keyword, or the name of a node or zone of the cluster.
     pub fn read(text: &str, cluster: &Cluster) -> Option<Self> {
         let is_zone = |text: &str| {
             cluster
@@ -96,6 +96,7 @@ impl Survive {
         }
     }
 
+    /// Whether this value of the `survive` setting, such as `any-manager`, requires the stack to survive a loss.
     fn covers(&self, lost: &Lost, cluster: &Cluster) -> bool {
         let is_manager = |index: u32| {
             let node = cluster.nodes.get(index as usize);

@@ -70,15 +70,17 @@ impl<'a> Service<'a> {
         self.message = sentence.map(Into::into);
     }
 
-    pub(super) fn of(it: &Scheduled, spec: &'a ServiceSpec) -> Self {
+    /// Starts a service of the plan from the scheduler's result. Later steps of planning fill in the other fields.
+    pub(super) fn of(scheduled: &Scheduled, spec: &'a ServiceSpec) -> Self {
         Self {
             name: &spec.name,
             key: None,
             spec,
-            tasks: it.tasks.clone(),
-            message: it.sentence().map(String::from),
+            tasks: scheduled.tasks.clone(),
+            message: scheduled.sentence().map(String::from),
             varies: false,
-            beyond: it.beyond,
+            // The replicas that `tasks` omits because the plan is too large.
+            beyond: scheduled.beyond,
             change: None,
             down: None,
             why: None,
