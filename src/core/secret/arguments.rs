@@ -180,15 +180,17 @@ fn by_name(word: &UnquotedWord, hits: &mut Vec<LeakInItem>) {
 /// `user:password:1001` of SFTP server images.
 fn place_of_password(text: &str) -> Option<Range<usize>> {
     if text.starts_with("pass:") {
-        return Some(5..text.len());
+        return Some("pass:".len()..text.len());
     }
+    // An address of socat, such as `tcp:catalog:7000`, has the same form as an SFTP user.
     if is_socat_address(text) {
         return None;
     }
     let mut fields = text.split(':');
     let user = fields.next()?;
-    let word = fields.next()?;
+    let password = fields.next()?;
     let mut id = fields.next()?;
+    // In `user:hash:e:1001`, the `e` marks the password as encrypted, and the user ID follows.
     if id == "e" {
         id = fields.next()?;
     }
@@ -196,9 +198,11 @@ fn place_of_password(text: &str) -> Option<Range<usize>> {
     let is_number = |it: &str| !it.is_empty() && it.bytes().all(|byte| byte.is_ascii_digit());
     let is_user = user.starts_with(|it: char| it.is_ascii_lowercase())
         && user.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-".contains(&it));
-    let is_word = word.len() > 2 && !is_number(word) && !word.contains(['/', '=', ',']);
+    // Other arguments have colons too. Their second field is a port, as in `db:5432:5432`, a path or a list of options.
+    let may_be_password =
+        password.len() > 2 && !is_number(password) && !password.contains(['/', '=', ',']);
     let start = user.len() + 1;
-    (is_user && is_word && is_number(id)).then(|| start..start + word.len())
+    (is_user && may_be_password && is_number(id)).then(|| start..start + password.len())
 }
 
 /// Whether a word is an address of socat, such as `tcp:catalog:7000` or `udp4-sendto:logs:514`.

@@ -173,14 +173,19 @@ pub fn is_secret_name(name: &str) -> bool {
     name_sensitivity(name) >= NameSensitivity::Secret
 }
 
-/// Returns the byte ranges of credentials in the value of the variable `name`.
+/// Returns the byte ranges to mask in the value of the variable `name`. A value shorter than `SHORTEST` is rarely a
+/// credential, so its name alone is no reason to mask it.
 pub fn in_variable(name: &str, value: &str) -> Vec<Range<usize>> {
+    // Under a name such as `API_TOKEN`, the whole value is secret, unless it is a path, another variable, or a switch
+    // as in `VERIFY_TOKEN=false`.
     if is_secret_name(name) && !is_reference(value) && !is_switched(name, value) {
         return std::iter::once(0..value.len()).filter(|it| it.len() >= SHORTEST).collect();
     }
 
+    // Tokens and the passwords in URLs are recognized by their format, under any name.
     let mut found = shapes(value);
-    // Options, connection strings and JSON have names of their own.
+    // Options, connection strings and JSON have names of their own, as in `-Ddb.password=…`. Parsing them is only
+    // worthwhile if the value has a keyword such as `password`.
     if value.contains(['=', ' ', '{']) {
         let mut has_keyword = false;
         each_keyword(value, |_| has_keyword = true);
@@ -227,18 +232,20 @@ fn is_name(byte: u8) -> bool {
 fn value_after(text: &str, end: usize, is_option: bool) -> Option<Range<usize>> {
     let line = &text[end..];
     let skip_gap = |from: usize| {
+        // The YAML may be malformed, so any of its punctuation can stand between the name and the value.
         let is_gap = |c: char| matches!(c, ' ' | '\t') || "\"'[]{},:=!@*&%|>?\\".contains(c);
         line[from..].find(|c| !is_gap(c)).map(|it| from + it)
     };
 
     let mut start = skip_gap(0)?;
     let between = &line[..start];
-    let is_meant = between.contains([':', '=']) || (is_option && start > 0);
-    if !is_meant {
+    // An option needs no `:` or `=`, as in `--password hunter2`. After any other name, such a word is only prose.
+    let has_value = between.contains([':', '=']) || (is_option && start > 0);
+    if !has_value {
         return None;
     }
     if between.ends_with('!') {
-        // Skip a YAML tag.
+        // In `password: !!str hunter2`, the first word is a YAML tag, and the value follows it.
         start = skip_gap(start + line[start..].find([' ', '\t', '\n'])?)?;
     }
 

@@ -7,6 +7,9 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
 /// Whether the token's checksum is valid, or `None` if `kind` is not a known checksum or the token
 /// is too short.
+///
+/// `kind` is the `checksum` column of `tokens.tsv`. The `crc32` kinds end the token with a CRC-32, which takes 6 digits
+/// in base 62, or 8 in hexadecimal. A JWT has no checksum, so its header is checked instead.
 pub(super) fn agrees(kind: &str, token: &str) -> Option<bool> {
     let sum_length = match kind {
         "crc32-base62" => 6,
@@ -17,15 +20,11 @@ pub(super) fn agrees(kind: &str, token: &str) -> Option<bool> {
     };
     let (rest, sum) = token.split_at_checked(token.len().checked_sub(sum_length)?)?;
 
+    // Some providers leave the token's prefix, such as GitHub's `ghp_`, out of the sum.
+    let without_prefix = rest.split_once('_').map_or(rest, |(_, it)| it);
     Some(match kind {
-        "crc32-base62" => {
-            let body = rest.split_once('_').map_or(rest, |(_, it)| it);
-            base62(crc32(body.as_bytes())) == sum
-        }
-        "crc32-hex-body" => {
-            let body = rest.split_once('_').map_or(rest, |(_, it)| it);
-            is_hex_of(crc32(body.as_bytes()), sum)
-        }
+        "crc32-base62" => base62(crc32(without_prefix.as_bytes())) == sum,
+        "crc32-hex-body" => is_hex_of(crc32(without_prefix.as_bytes()), sum),
         _ => is_hex_of(crc32(rest.as_bytes()), sum),
     })
 }

@@ -86,7 +86,12 @@ fn piped(words: &[UnquotedWord], has_users: bool, hits: &mut Vec<LeakInItem>) {
     }
 }
 
+/// Adds the credentials in the words of one command to `hits`. `depth` is the number of `sh -c` scripts around it.
+///
+/// What an option means depends on the program: `-a` takes a password in `redis-cli -a hunter2`. Each word is therefore
+/// read as an argument of the last known program before it. `program` is empty if none is known.
 fn in_command(command: &[UnquotedWord], depth: usize, hits: &mut Vec<LeakInItem>) {
+    // A service's `command` omits the program if that is the image's entrypoint.
     let mut program = programs::infer_from_options(command).unwrap_or_default();
     for (at, word) in command.iter().enumerate() {
         let text = word.text.as_str();
@@ -95,9 +100,11 @@ fn in_command(command: &[UnquotedWord], depth: usize, hits: &mut Vec<LeakInItem>
             program = name;
         } else if depth < NESTING && is_script(program, command, at) {
             hits.extend(in_script(word, depth + 1));
+            // A shell takes only one script, so the remaining words must not be read as further ones.
             program = "";
         } else {
             match programs::classify(program, command, at) {
+                // With any program, a name such as `--api-token` can still reveal a credential.
                 WordMeaning::Unknown => arguments::find(program, word, command.get(at + 1), hits),
                 WordMeaning::Harmless => {}
                 WordMeaning::Password { option, word, part } => {
@@ -134,7 +141,11 @@ fn password(option: &str, word: &UnquotedWord, part: &Range<usize>) -> Option<Le
     Some(hit(option, word, part, NameSensitivity::Password, judge_password(value)?))
 }
 
-/// Builds the hit for the byte range `part` of `word`.
+/// Describes a credential at the byte range `part` of a command's `word`, together with the index of the list item that
+/// has the word.
+///
+/// `name` is the option or variable that passes it, or [`NO_OPTION`] if only its position gives it away. `level` says
+/// how strongly that suggests a credential, and `gravity` how harmful the leak is.
 pub(super) fn hit(
     name: &str,
     word: &UnquotedWord,

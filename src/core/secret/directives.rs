@@ -35,6 +35,7 @@ fn in_redis_users(text: &str) -> Vec<Range<usize>> {
 
     let mut found = Vec::new();
     for at in memchr::memchr_iter(b'>', text.as_bytes()) {
+        // Redis marks a password with a `>` at the start of the word.
         let starts_word = text[..at].ends_with([' ', '"', '\'', '\\']);
         // A shell redirects with `> file`, `>/dev/null` and `>&2`, and YAML starts a block with `>-`.
         let is_syntax = text[at + 1..].starts_with([' ', '\r', '\n', '/', '&', '>'])
@@ -43,19 +44,23 @@ fn in_redis_users(text: &str) -> Vec<Range<usize>> {
             continue;
         }
 
+        // To tell it from `>file`, require a keyword such as `user` shortly before it, and a rule after that keyword.
         let start = text.ceil_char_boundary(at.saturating_sub(MAX_LENGTH));
-        let user = words(text, start)
+        let keywords = words(text, start)
             .take_while(|it| it.start < at)
             .filter(|it| matches!(&text[it.clone()], "user" | "--user" | "setuser" | "SETUSER"));
-        if user.last().is_some_and(|user| words(text, user.end).any(|it| is_rule(&text[it]))) {
+        let precedes_rule =
+            |keyword: Range<usize>| words(text, keyword.end).any(|it| is_rule(&text[it]));
+        if keywords.last().is_some_and(precedes_rule) {
             found.extend(words(text, at + 1).next());
         }
     }
     found
 }
 
-/// Finds the passwords in directives such as `sentinel auth-pass MASTER PASSWORD`.
+/// Finds the passwords in directives of Redis, such as `requirepass PASSWORD` and `sentinel auth-pass MASTER PASSWORD`.
 fn in_redis_directives(text: &str) -> Vec<Range<usize>> {
+    // Returns the end of each occurrence of a keyword that is not just the start of a longer name.
     let after = |keyword: &'static str| {
         memmem::find_iter(text.as_bytes(), keyword)
             .map(move |at| at + keyword.len())
@@ -64,16 +69,19 @@ fn in_redis_directives(text: &str) -> Vec<Range<usize>> {
 
     let mut found = Vec::new();
     for end in after("auth-pass") {
-        // As an option of other programs, and after `SENTINEL SET MASTER`, the password comes first.
         let before =
             text[..end - "auth-pass".len()].trim_end_matches(|it: char| !it.is_alphanumeric());
         let names_master = before.ends_with("sentinel") || before.ends_with("SENTINEL");
-        found.extend(words(text, end).nth(names_master.into()));
+        // `sentinel auth-pass` takes the master's name first. As an option of other programs, and after
+        // `SENTINEL SET MASTER`, `auth-pass` is directly followed by the password.
+        let words_before_password = usize::from(names_master);
+        found.extend(words(text, end).nth(words_before_password));
     }
     for end in
         ["masterauth", "primaryauth", "requirepass", "sentinel-pass"].into_iter().flat_map(after)
     {
-        // In a comment, an ordinary word follows. Without a value, the next option or key does.
+        // In a comment, an ordinary word follows, so a password needs a digit. An option, a path, a command in
+        // backticks and the next YAML key are no passwords either.
         let is_password = |word: &Range<usize>| {
             let word = &text[word.clone()];
             word.contains(|it: char| it.is_ascii_digit())
@@ -85,7 +93,8 @@ fn in_redis_directives(text: &str) -> Vec<Range<usize>> {
     found
 }
 
-/// Finds the passwords in `PlainLoginModule required username="ann" password="…" user_bob="…";`.
+/// Finds the passwords in Java's JAAS configuration, as Kafka uses it:
+/// `PlainLoginModule required username="ann" password="…" user_bob="…";`. There, `user_bob` sets the password of `bob`.
 fn in_login_modules(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     for module in memmem::find_iter(text.as_bytes(), "LoginModule") {
@@ -98,12 +107,12 @@ fn in_login_modules(text: &str) -> Vec<Range<usize>> {
                 continue;
             }
 
-            let quoted = after[1..].trim_start();
-            let value = quoted.trim_start_matches(QUOTES);
-            let start = text.len() - value.len();
-            let ends: &[char] =
-                if value.len() < quoted.len() { &['"', '\'', '\n'] } else { &[' ', ';', '\n'] };
+            let after_sign = after["=".len()..].trim_start();
+            let is_quoted = after_sign.starts_with(QUOTES);
+            let start = text.len() - after_sign.trim_start_matches(QUOTES).len();
+            let ends: &[char] = if is_quoted { &['"', '\'', '\n'] } else { &[' ', ';', '\n'] };
             let value = window(text, start).split(ends).next().unwrap_or_default();
+            // Inside another string, the closing quote is escaped, as in `password=\"…\"`.
             found.push(start..start + value.trim_end_matches('\\').len());
         }
     }
@@ -116,7 +125,8 @@ fn window(text: &str, start: usize) -> &str {
     ends.find_map(|end| text.get(start..end)).unwrap_or_default()
 }
 
-/// Returns the words from byte `start` on, without quotes and the syntax of YAML's lists.
+/// Returns the byte ranges of the words in the [`MAX_LENGTH`] bytes from `start` on, without quotes and the syntax of
+/// YAML's lists. Both `["redis-server","--requirepass"]` and `- redis-server --requirepass` have two words.
 fn words(text: &str, start: usize) -> impl Iterator<Item = Range<usize>> {
     let is_syntax = |it: char| QUOTES.contains(&it) || "[],".contains(it);
     // A list in the style of JSON needs no spaces.
@@ -130,6 +140,8 @@ fn words(text: &str, start: usize) -> impl Iterator<Item = Range<usize>> {
         end += piece.len();
         let rest = piece.trim_start_matches(is_syntax);
         let word = rest.trim_end().trim_end_matches(is_syntax);
-        (!matches!(word, "" | "-")).then(|| end - rest.len()..end - rest.len() + word.len())
+        let word_start = end - rest.len();
+        // A lone `-` starts an item of a list.
+        (!matches!(word, "" | "-")).then(|| word_start..word_start + word.len())
     })
 }

@@ -17,16 +17,22 @@ pub(super) fn find(
     written: &InterpolatedText,
     found: &mut LeakCollector,
 ) {
+    /// The lengths in bytes of the values that are worth decoding.
+    const LENGTHS: Range<usize> = 8..64 * 1024;
+    /// Shorter values leave little room for a JSON object with a key and a credential.
+    const MIN_JSON_LENGTH: usize = 24;
+
     let value = &written.text[range.clone()];
-    let is_base64 = value.len() >= 8
-        && value.len() < 1 << 16
+    let is_base64 = LENGTHS.contains(&value.len())
         && value.bytes().all(|it| it.is_ascii_alphanumeric() || b"+/=".contains(&it));
     if !is_base64 {
         return;
     }
 
-    let auth = segments(name).iter().any(|it| it == "auth" || it == "basicauth");
-    if (auth && is_user_and_password(value)) || (value.len() >= 24 && holds_credentials(value)) {
+    // Any text can have a colon, so it counts as a login only under a name such as `REGISTRY_AUTH`.
+    let has_auth_name = segments(name).iter().any(|it| it == "auth" || it == "basicauth");
+    let is_login = has_auth_name && is_user_and_password(value);
+    if is_login || (value.len() >= MIN_JSON_LENGTH && holds_credentials(value)) {
         let gravity = LeakSeverity::Major;
         let certainty = SecretCertainty::High;
         let range = range.clone();

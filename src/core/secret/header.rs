@@ -22,8 +22,11 @@ const SHORTEST: usize = "Authorization:token ".len();
 static NAMES: LazyLock<[Finder<'static>; 3]> =
     LazyLock::new(|| ["Authorization", "authorization", "AUTHORIZATION"].map(Finder::new));
 
-/// Finds the header anywhere in a text.
+/// Finds the credentials of `Authorization` headers anywhere in a text, as in `curl -H 'Authorization: Bearer TOKEN'`.
 pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
+    /// The most bytes of spaces and punctuation, such as `": "`, between the header's name and its value.
+    const MAX_GAP: usize = 7;
+
     let text: &str = &written.text;
     if text.len() < SHORTEST {
         return;
@@ -35,7 +38,9 @@ pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
             let rest = &text[from..];
             let gap = rest.find(|it: char| !is_between(it)).unwrap_or(rest.len());
             let value = &rest[gap..];
-            if gap > 0 && gap < 8 && split_scheme(value).is_some() {
+            // Without a scheme such as `Bearer`, the word is only prose, as in "Authorization by roles".
+            if (1..=MAX_GAP).contains(&gap) && split_scheme(value).is_some() {
+                // The value ends with its line, or with the string that it is in.
                 let line = value.split(['"', '\'', '\n', '\\', '`']).next();
                 let end = from + gap + line.unwrap_or_default().len();
                 find_scheme("Authorization", from + gap..end, written, found);

@@ -21,7 +21,9 @@ use std::ops::Range;
 /// The maximum length of a line to check, in bytes. Longer lines are data, not settings.
 const LONGEST: usize = 8192;
 
-/// Finds named credentials in a whole text. `script` is `None` unless that is a shell script.
+/// Finds the credentials that a name reveals in a config file, env file or script, such as `password = hunter2`.
+///
+/// `written` is the text with its variables replaced. For a shell script, `script` says which parts are data, not code.
 pub(super) fn find(
     context: Context,
     written: &InterpolatedText,
@@ -29,13 +31,16 @@ pub(super) fn find(
     found: &mut LeakCollector,
 ) {
     let text: &str = &written.text;
+    // If the text is JSON, `json::find` searches all of it and returns `true`.
     if context == Context::Config && json::find(&(0..text.len()), written, found) {
         return;
     }
+    // A script can pass a password as an option, as in `mysql -phunter2`.
     if text.starts_with("#!") {
         command::find(&(0..text.len()), written, found);
     }
 
+    // It can also write one to a file, as in `echo "requirepass hunter2" >> redis.conf`.
     for range in script.iter().flat_map(|it| &it.written) {
         find_in_output(
             written.offset_of(range.start)..written.offset_of(range.end),
@@ -148,6 +153,7 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
+    /// Prepares to check `written` from its first line. `script` is `None` unless that is a shell script.
     fn new(
         context: Context,
         written: &'a InterpolatedText<'a>,
@@ -158,24 +164,32 @@ impl<'a> Reader<'a> {
             context,
             written,
             script,
+            // In source code such as Python, only a quoted value is a literal. A shell needs no quotes for one.
             is_program: context == Context::Config && !written.is_script && is_program(text),
+            // These modules of Java's JAAS list passwords as `user_NAME="password"`.
             has_users: text.contains("PlainLoginModule ") || text.contains("DigestLoginModule "),
+            // No line such as `name: DB_PASSWORD` is waiting for its `value` yet.
             named: None,
         }
     }
 
     /// Finds the credentials in the settings of the line at `range`.
+    ///
+    /// Shell code can look like a setting, as the call `read_token vault2` does. What is found there is a *lookalike*,
+    /// which is masked in output, but not reported.
     fn line(&mut self, range: Range<usize>, found: &mut LeakCollector) {
         let text: &'a str = &self.written.text;
         let range = trimmed(text, range, &[]);
         let is_shell_code =
             self.script.is_some_and(|it| it.is_code(self.written.range(&range).start));
+        // Some config files identify a password by its position in the line, as `.pgpass` does.
         if self.context == Context::Config {
             found.as_lookalikes_if(is_shell_code, |found| {
                 formats::find(range.clone(), self.written, found);
             });
         }
 
+        // A prefix such as `export ` or `- ` is not a part of the setting's name.
         let range = range.end - without_prefix(&text[range.clone()]).len()..range.end;
         if let Some(settings) = settings(text, range.clone(), self.context) {
             for (name, value) in settings {
@@ -200,21 +214,24 @@ impl<'a> Reader<'a> {
         script.is_code(at) && (script.is_pattern(at) || (starts_in_code && is_call && !is_assigned))
     }
 
-    /// Finds the credentials in the `value` of one setting.
+    /// Finds the credentials in one setting of a config file or script. `value` is a byte range of the text.
     fn setting(&mut self, name: &'a str, value: Range<usize>, found: &mut LeakCollector) {
         let text: &'a str = &self.written.text;
+        // Commands and prompts also have `=` and `:`, as in `ssh -o UsePassword=no host`.
         if self.only_looks_like_setting(name, &value) {
             return;
         }
 
-        // In `name: DB_PASSWORD` followed by `value: …`, the first setting names the second.
         let name = match name {
+            // In `name: DB_PASSWORD` followed by `value: …`, the first setting names the second.
             "value" => self.named.take().unwrap_or(name),
+            // In Kafka's JAAS configuration, `user_ann="…"` sets the password of `ann`.
             _ if self.has_users && name.starts_with("user_") => "password",
             _ => name,
         };
         self.named = (name == "name").then(|| &text[value.clone()]);
 
+        // Without quotes, the value may be computed, as in `password = auth.read(path)`.
         let is_quoted = text[..value.start].ends_with(['"', '\'', '`']);
         if is_quoted || !self.is_code(&text[value.clone()]) {
             named::find(name, value, self.context, self.written, found);
@@ -280,24 +297,30 @@ pub(super) fn is_comment(line: &str) -> bool {
         || line.starts_with("<!--")
 }
 
-/// Returns the name and the value's byte range of each setting in one line, which has no prefix. Returns `None` if the
-/// line has no syntax for settings, so that it can only be a [`directive`].
+/// Returns the name and the value's byte range of each setting in the line at `range`, which must start after any
+/// prefix such as `export `. The format of a config file is not known, so each syntax is tried.
+///
+/// Returns `None` if none fits. The line can then only be a [`directive`], such as `requirepass hunter2`.
 fn settings(
     text: &str,
     range: Range<usize>,
     context: Context,
 ) -> Option<Vec<(&str, Range<usize>)>> {
     let line = &text[range.clone()];
+    // An env file has only `NAME=value`, and no directives.
     if context == Context::EnvFile {
         return Some(setting(text, range, &['=']).into_iter().collect());
     }
+    // As in PHP's `define('NAME', 'value')`, or XML's `<add key="name" value="…"/>`.
     if let Some(only) = definition(text, &range).or_else(|| element(text, &range)) {
         return Some(vec![only]);
     }
+    // As in `<password>…</password>`, or else `<user password="…"/>`.
     if line.starts_with('<') {
         let found = elements(text, &range);
         return Some(if found.is_empty() { attributes(text, &range) } else { found });
     }
+    // As in `auth: { user: ann, password: … }`.
     if has_inline_map(line) {
         return Some(braced(text, &range));
     }
@@ -320,19 +343,25 @@ fn without_prefix(line: &str) -> &str {
     line
 }
 
-/// Parses `name = value`, with any of `separators` between the two.
+/// Parses `name = value`, with any of `separators` between the two, into the name and the byte range of the unquoted
+/// value. Returns `None` if the text before the separator can't be a name.
 fn setting<'a>(
     text: &'a str,
     range: Range<usize>,
     separators: &[char],
 ) -> Option<(&'a str, Range<usize>)> {
+    const MAX_NAME_LENGTH: usize = 99;
+
     let line = &text[range.clone()];
     // Split at the first separator, because the value can contain more of them.
     let at = line.find(separators)?;
+    // The operator can be longer, as `:=` and `=>` are.
     let rest = line[at + 1..].trim_start_matches(['=', '>']);
+    // Programs decorate a name, as in `$password` and `['password']`.
     let name = line[..at].trim().trim_matches(['"', '\'', '[', ']', '$']);
+    // Quotes and brackets can also be inside a name, as in `config['db']['password']`.
     let is_name = !name.is_empty()
-        && name.len() < 100
+        && name.len() <= MAX_NAME_LENGTH
         && name.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-. []'\"/\\@".contains(&it));
     let value = range.end - rest.len()..range.end;
     is_name.then(|| (name, unquoted(text, value)))
@@ -452,6 +481,7 @@ fn attributes<'a>(text: &'a str, range: &Range<usize>) -> Vec<(&'a str, Range<us
 /// Unless the name means a password, the value must be quoted, look random or set a header.
 fn directive<'a>(text: &'a str, range: &Range<usize>) -> Option<(&'a str, Range<usize>)> {
     let line = &text[range.clone()];
+    // After these directives of nginx and Apache, the name is that of the header, such as `X-Api-Key`.
     let header =
         ["proxy_set_header ", "RequestHeader set "].iter().find_map(|it| line.strip_prefix(it));
     let (name, rest) = header.unwrap_or(line).split_once(char::is_whitespace)?;
@@ -461,11 +491,12 @@ fn directive<'a>(text: &'a str, range: &Range<usize>) -> Option<(&'a str, Range<
     let is_name = name.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-.".contains(&it));
     let one_word = !text[value.clone()].contains(char::is_whitespace);
     let quoted = text[value.clone()].starts_with(['"', '\'']);
-    let is_clear = quoted || header.is_some();
-    let is_clear = is_clear || looks_random(&text[value.clone()]);
-    let promises = name_sensitivity(name)
-        >= if is_clear { NameSensitivity::Secret } else { NameSensitivity::Password };
-    (is_name && one_word && promises).then(|| (name, unquoted(text, value)))
+    // Two plain words, such as `token expired`, may be prose, so they need a name that means a password.
+    let is_clearly_value = quoted || header.is_some() || looks_random(&text[value.clone()]);
+    let least_sensitivity =
+        if is_clearly_value { NameSensitivity::Secret } else { NameSensitivity::Password };
+    let names_credential = name_sensitivity(name) >= least_sensitivity;
+    (is_name && one_word && names_credential).then(|| (name, unquoted(text, value)))
 }
 
 /// Narrows a value's range to exclude quotes, a trailing comment, and a final comma or semicolon.

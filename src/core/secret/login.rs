@@ -14,15 +14,17 @@ const MIN_CREDENTIAL: usize = 4;
 /// The most bytes of a credential that are examined.
 const MAX_CREDENTIAL: usize = 4096;
 
-/// Returns the byte ranges of the keys in URLs, the passwords in directives, and the credentials in `Authorization`
-/// headers.
+/// Returns the byte ranges to mask for the keys in URLs, the passwords in directives such as `requirepass`, and the
+/// credentials in `Authorization` headers.
 pub(super) fn in_text(text: &str) -> Vec<Range<usize>> {
     let bytes = text.as_bytes();
+    // A user without a password can be a key, as in `redis://KEY@cache`.
     let users = memchr::memchr_iter(b'@', bytes).filter_map(|at| LoneUser::before(text, at));
     let mut found: Vec<_> = users.filter(LoneUser::might_be_key).map(|it| it.range).collect();
     found.extend(in_paths_and_queries(text));
     found.extend(directives::passwords(text));
 
+    // Without the first letter, one search finds both `Authorization` and `authorization`.
     for name in ["uthorization", "UTHORIZATION"] {
         for at in memmem::find_iter(bytes, name) {
             let value = text[at + name.len()..].trim_start_matches([' ', ':', '=', '"', '\'']);

@@ -136,9 +136,12 @@ fn find_in(text: &Text, is_script: bool) -> Vec<Leak> {
 /// Returns the credentials in a command given as a list of arguments, each with the index of its
 /// argument.
 pub fn find_in_words(words: &[&str]) -> Vec<(usize, Leak)> {
+    // The search sees each argument with its variables replaced, so that it finds the default in `${PASSWORD:-…}`.
     let written: Vec<InterpolatedText> =
         words.iter().map(|it| InterpolatedText::interpolated(it)).collect();
     let mut found: BTreeMap<usize, LeakCollector> = BTreeMap::new();
+
+    // One argument is enough to recognize a credential by its format, such as a token or a password in a URL.
     for (at, (word, written)) in words.iter().zip(&written).enumerate() {
         let text = Text { name: None, value: word, context: Context::Command };
         let mut shapes = LeakCollector::default();
@@ -148,6 +151,7 @@ pub fn find_in_words(words: &[&str]) -> Vec<(usize, Leak)> {
         }
     }
 
+    // Others depend on the arguments before them, as in `["redis-cli", "-a", "hunter2"]`.
     let texts: Vec<&str> = written.iter().map(|it| &*it.text).collect();
     for (item, hit) in command::in_words(&texts) {
         if let Some(written) = written.get(item) {

@@ -132,7 +132,8 @@ struct NamePattern {
 }
 
 impl NamePattern {
-    /// Whether `words` ends with this sequence and has the required word before it.
+    /// Whether the `words` of a name end with this pattern's sequence, and have the word that it requires somewhere
+    /// before that. For example, the sequence `access key` with `OneOf(["minio", "s3"])` fits `MINIO_ACCESS_KEY`.
     fn fits(&self, words: &[&str]) -> bool {
         let Some(start) = words.len().checked_sub(self.words.len()) else { return false };
         let (before, last) = words.split_at(start);
@@ -146,15 +147,21 @@ impl NamePattern {
         match self.before {
             Anything => true,
             OneOf(known) => is_there(&|it| known.contains(&it)),
+            // As in `RECAPTCHA_SITE_KEY`.
             Public => is_there(&|it| lists().public_qualifiers.contains(it)),
+            // As in `API_KEY`.
             Confidential => is_there(&|it| lists().key_qualifiers.contains(it)),
+            // As in `ADMIN_PASSWORD_HASH`, where an earlier word suggests a credential by itself.
             Secretive => (1..=start)
                 .any(|end| last_word_level(&words[..end]) >= Some(NameSensitivity::Secret)),
         }
     }
 }
 
-/// Returns the parsed rows, indexed by their last word.
+/// Returns the rows of [`PATTERNS`], which classify the names of credentials, indexed by their last word.
+///
+/// In a row, spaces separate words and `|` separates alternatives. So `primary key|keys` is listed under both `key` and
+/// `keys`.
 fn patterns() -> &'static FxHashMap<&'static str, Vec<NamePattern>> {
     static BY_LAST_WORD: OnceLock<FxHashMap<&str, Vec<NamePattern>>> = OnceLock::new();
     BY_LAST_WORD.get_or_init(|| {
@@ -215,11 +222,13 @@ pub fn may_name_password(name: &str) -> bool {
     const BEFORE_COMMUNITY: &str = "read readonly ro rw snmp trap write";
 
     let name = segments(name);
+    // A number, as in `ACCESS_CODE_2`, does not change the meaning.
     let words: Vec<&str> =
         name.iter().filter(|it| !it.bytes().all(|byte| byte.is_ascii_digit())).collect();
     let has_any = |before: &[&str], list: &str| list.split(' ').any(|it| before.contains(&it));
     match &words[..] {
         [.., "phrase"] | [.., "community", "string"] | ["community"] => true,
+        // These words need a qualifier: a `COUNTRY_CODE` is no password.
         [before @ .., "code" | "codes"] => has_any(before, BEFORE_CODE),
         [before @ .., "community"] => has_any(before, BEFORE_COMMUNITY),
         _ => false,
@@ -256,9 +265,10 @@ fn is_switch(before: &[&str]) -> bool {
         || before.iter().any(|it| matches!(*it, "random" | "empty" | "passwordless"))
 }
 
-/// Returns the level that the last of `words` suggests, or `None` if it is not a keyword.
+/// Returns how strongly the last of a name's `words` suggests a credential, or `None` if it is not a keyword.
 fn last_word_level(words: &[&str]) -> Option<NameSensitivity> {
     let word = *words.last()?;
+    // Patterns come first, because they consider the earlier words: an `API_KEY` is secret, but a `PUBLIC_KEY` is not.
     let row = patterns().get(word).and_then(|rows| rows.iter().find(|it| it.fits(words)));
     if let Some(row) = row {
         return Some(row.level);
@@ -271,11 +281,11 @@ fn last_word_level(words: &[&str]) -> Option<NameSensitivity> {
     if lists.secret.contains(word) {
         return Some(NameSensitivity::Secret);
     }
-    glued(word)
+    level_by_suffix(word)
 }
 
 /// Returns the level of a compound word such as `pgpassword`, judged by its suffix.
-fn glued(word: &str) -> Option<NameSensitivity> {
+fn level_by_suffix(word: &str) -> Option<NameSensitivity> {
     if lists().glued_exceptions.contains(word) {
         return None;
     }

@@ -71,7 +71,8 @@ pub(super) fn find(
     credential_at_level(name, name_level, range, LeakKind::Named, written, found);
 }
 
-/// Checks the values that have a password next to a user or a host.
+/// Reports the passwords that stand next to a user or a host in the value at `range`. `level` says how strongly the
+/// variable's `name` suggests a credential.
 fn logins(
     name: &str,
     level: NameSensitivity,
@@ -80,14 +81,17 @@ fn logins(
     found: &mut LeakCollector,
 ) {
     if name.ends_with("users") || name.ends_with("USERS") {
+        // As in `SFTP_USERS=ann:hunter2 bob:Harbor17`.
         let mut start = range.start;
         for user in written.text[range.clone()].split([',', ' ']) {
             user_and_password(name, &(start..start + user.len()), written, found);
             start += user.len() + 1;
         }
     } else if level == NameSensitivity::Evidence {
+        // A vague name such as `BASIC_AUTH` needs evidence from its value, and the form `ann:hunter2` supplies it.
         user_and_password(name, range, written, found);
     } else if name == "REDIS_HOSTS" {
+        // Redis Commander takes `label:host:port:database:password`.
         redis_hosts(name, range, written, found);
     }
 }
@@ -248,7 +252,7 @@ fn dns_token(
     }
 }
 
-/// Checks a `user:password` value of a name such as `BASIC_AUTH`.
+/// Reports the password in a `user:password` value of a name such as `BASIC_AUTH`.
 fn user_and_password(
     name: &str,
     range: &Range<usize>,
@@ -256,6 +260,7 @@ fn user_and_password(
     found: &mut LeakCollector,
 ) {
     let value = &written.text[range.clone()];
+    // Neo4j takes `neo4j/password`, and some lists of users have `ann|password`.
     let separator = match name {
         "NEO4J_AUTH" => '/',
         _ if !value.contains(':') && value.contains('|') => '|',
@@ -264,6 +269,7 @@ fn user_and_password(
     let Some((user, rest)) = value.split_once(separator) else { return };
     // `LIVEKIT_KEYS` has a space after the colon.
     let rest = rest.trim_prefix(' ');
+    // More fields can follow the password, as the user ID does in `ann:password:1001`.
     let word = if separator == ':' { rest.split(':').next().unwrap_or_default() } else { rest };
 
     if may_be_user(user) && may_be_password(word) {
@@ -298,6 +304,8 @@ const HASH_PREFIXES: &[(&str, &str)] = &[
     ("{SHA}", "SHA-1"),
 ];
 
+/// Reports the value at `range`, which stands where a password belongs, as in `ann:hunter2`. `name` is the variable or
+/// label that has it.
 fn password(
     name: &str,
     range: Range<usize>,
@@ -305,9 +313,11 @@ fn password(
     found: &mut LeakCollector,
 ) {
     let value = &written.text[range.clone()];
+    // An empty value, or a reference such as `$PASSWORD`, has no gravity because it leaks nothing.
     if let Some(gravity) = judge_password(value) {
         let scheme = HASH_PREFIXES.iter().find(|(prefix, _)| value.starts_with(prefix));
         let (kind, gravity) = match scheme {
+            // A hash such as `$apr1$…` is less harmful, because the password must still be guessed.
             Some((_, scheme)) => (LeakKind::Hash { scheme }, LeakSeverity::Minor),
             None => (LeakKind::Named, gravity),
         };

@@ -71,7 +71,7 @@ fn credible_pairs(
     pairs
 }
 
-/// Checks pairs written with colons, such as `username:shop,admin:true,token:…`.
+/// Reports the credentials among pairs written with colons, such as `username:shop,admin:true,token:…`.
 fn with_colons(range: &Range<usize>, written: &InterpolatedText, found: &mut LeakCollector) {
     let text = &written.text[range.clone()];
     let pair = |piece: Range<usize>| {
@@ -81,6 +81,7 @@ fn with_colons(range: &Range<usize>, written: &InterpolatedText, found: &mut Lea
         is_name.then_some((name, range.start + piece.end - value.len()..range.start + piece.end))
     };
 
+    // Colons have many other uses, as in `vault:8200`. So there must be several pieces, and each must be a pair.
     let pairs: Option<Vec<_>> = pieces(text, 0, |it| it == ',').into_iter().map(pair).collect();
     for (name, value) in pairs.filter(|it| it.len() > 1).unwrap_or_default() {
         if name_sensitivity(name) >= NameSensitivity::Secret {
@@ -89,8 +90,11 @@ fn with_colons(range: &Range<usize>, written: &InterpolatedText, found: &mut Lea
     }
 }
 
-/// Parses `name=value` into the name and the byte range of the unquoted value.
+/// Parses the `name=value` at the range `piece` of a connection string into the name and the byte range of the unquoted
+/// value. Returns `None` if the text before the `=` can't be a name.
 fn pair(text: &str, piece: Range<usize>) -> Option<(&str, Range<usize>)> {
+    const MAX_NAME_LENGTH: usize = 59;
+
     let (name, value) = text[piece.clone()].split_once('=')?;
     let start = piece.end - value.len();
     let name = name.trim();
@@ -98,11 +102,13 @@ fn pair(text: &str, piece: Range<usize>) -> Option<(&str, Range<usize>)> {
     let start = start + (value.len() - value.trim_start().len());
     let value = value.trim_start();
 
-    let is_name = name.len() < 60
+    // Names include `User Id` and `gitlab_rails['root_password']`.
+    let is_name = name.len() <= MAX_NAME_LENGTH
         && name.starts_with(|it: char| it.is_ascii_alphabetic())
         && name.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-. []'".contains(&it));
     let quoted = value.len() > 1
         && ['"', '\''].iter().any(|it| value.starts_with(*it) && value.ends_with(*it));
+    // ODBC quotes a value with braces, as in `Pwd={a;b}`.
     let quoted = quoted || is_in_odbc_braces(value, text);
     let value =
         if quoted { start + 1..start + value.len() - 1 } else { start..start + value.len() };

@@ -2,7 +2,7 @@
 
 use crate::secret::strength::{entropy, looks_random};
 
-/// Whether the value is a file path.
+/// Whether the value of a credential's name is a file path, such as `/run/secrets/db`, and so not the credential.
 pub(super) fn is_path(value: &str) -> bool {
     const ROOTS: &[&str] = &[
         "run", "etc", "var", "usr", "opt", "home", "root", "srv", "mnt", "data", "app", "config",
@@ -10,21 +10,24 @@ pub(super) fn is_path(value: &str) -> bool {
         "key", "keys", "vault", "bitnami", "docker", "media", "backup",
     ];
 
+    // Several words, as in `two words.key`, count as a path only if they start with a slash.
     if value.contains(char::is_whitespace) && !value.starts_with('/') {
         return false;
     }
 
     if let Some(rest) = value.strip_prefix('/') {
+        // A key in base64 can start with a slash too, but hardly with a well-known directory.
         let root = rest.split('/').next().unwrap_or_default();
         return ROOTS.contains(&root) || !looks_like_base64(value);
     }
+    // A `%` starts a placeholder for a directory, as in `%kernel.project_dir%/config/private.pem`.
     if ["./", "../", "~/", "%"].iter().any(|it| value.starts_with(it)) && value.contains('/') {
         return true;
     }
 
-    let has_drive =
+    let has_windows_drive =
         matches!(value.as_bytes(), [drive, b':', b'\\', _, ..] if drive.is_ascii_alphabetic());
-    has_drive || is_relative_path(value)
+    has_windows_drive || is_relative_path(value)
 }
 
 /// Whether the value is a path with a known extension, such as `certs/server.key`.

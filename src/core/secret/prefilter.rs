@@ -47,23 +47,31 @@ impl Prefilter {
         Self::build(words.map(|it| (it, 0)), u32::from_le_bytes([LOWERCASE_BIT; 4]))
     }
 
+    /// Builds the two tables with which a search skips most of a text. `windows` rules out an offset by the hash of its
+    /// next three bytes, and `starts` locates the keywords with a given first byte.
+    ///
+    /// Each keyword comes with the caller's ID for it. `fold` has the bits that are set in four bytes of input to
+    /// ignore ASCII case, or is zero for a case-sensitive search.
     fn build(keywords: impl Iterator<Item = (&'static str, usize)>, fold: u32) -> Self {
         let mut keywords: Vec<_> = keywords.map(|(text, owner)| keyword(text, owner)).collect();
         keywords.retain(|it| !it.text.is_empty());
         keywords.sort_by_key(|it| it.head.to_le_bytes()[0]);
 
         let mut windows = vec![false; 1 << WINDOW_BITS];
+        // There is an entry for each byte value, and one more for the end of the last group.
         let mut starts = vec![0; 257];
         for it in &mut keywords {
+            // `head` has the first four bytes, and `mask` selects those that exist in a shorter keyword.
             it.head |= fold & it.mask;
             starts[usize::from(it.text.as_bytes()[0]) + 1] += 1;
             // For a keyword shorter than three bytes, mark every possible continuation.
-            let open = 8 * it.text.len().min(3) as u32;
-            for rest in 0..1_u32 << (24 - open) {
-                windows[mix(it.head | fold | rest << open)] = true;
+            let known_bits = 8 * it.text.len().min(3) as u32;
+            for continuation in 0..1_u32 << (3 * 8 - known_bits) {
+                windows[mix(it.head | fold | continuation << known_bits)] = true;
             }
         }
 
+        // So far, `starts` counts the keywords of each first byte. Running totals turn the counts into indexes.
         for at in 1..starts.len() {
             starts[at] += starts[at - 1];
         }
@@ -95,7 +103,10 @@ impl Prefilter {
             || short.map(folded).filter(may_begin).any(match_at)
     }
 
-    /// Calls `hit` for each keyword that starts at offset `at`, until it returns `true`.
+    /// Calls `hit` with the offset and the ID of each keyword that starts at offset `at` of `bytes`, until it returns
+    /// `true`. Returns whether it did.
+    ///
+    /// `head` has the four bytes at that offset as a little-endian number, in lower case if the search ignores case.
     fn match_at(
         &self,
         bytes: &[u8],
@@ -104,8 +115,9 @@ impl Prefilter {
         hit: &mut impl FnMut(usize, usize) -> bool,
     ) -> bool {
         let first = usize::from(head.to_le_bytes()[0]);
-        let alike = self.starts[first] as usize..self.starts[first + 1] as usize;
-        self.keywords[alike].iter().any(|keyword| {
+        let with_same_first_byte = self.starts[first] as usize..self.starts[first + 1] as usize;
+        self.keywords[with_same_first_byte].iter().any(|keyword| {
+            // One comparison checks the first four bytes. `mask` leaves out those beyond the end of a short keyword.
             head & keyword.mask == keyword.head
                 && self.matches_tail(keyword, &bytes[at..])
                 && hit(at, keyword.owner)

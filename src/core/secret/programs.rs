@@ -213,18 +213,21 @@ fn end_of_bundle(word: &str, switches: &str, option: char) -> Option<usize> {
     Some(word.len() - rest.strip_prefix(option)?.len())
 }
 
-/// Finds the password in an option's `user:password` value. The value starts at byte `here` of the
-/// option's own word, or is the next word if `here` is `None`.
+/// Finds the password in an option's `user:password` value, as in `curl -u ann:hunter2`. `sign` separates the two.
+///
+/// The option is the word with the index `at`. Its value starts at byte `value_start` of that word, or is the next word
+/// if that is `None`. The result `None` leaves the word to other checks, whereas `Harmless` ends them.
 fn after_user<'a>(
     option: &'a str,
     command: &'a [UnquotedWord],
     at: usize,
-    here: Option<usize>,
+    value_start: Option<usize>,
     sign: char,
 ) -> Option<WordMeaning<'a>> {
-    let (word, from) = here.map_or((at + 1, 0), |from| (at, from));
+    let (word, from) = value_start.map_or((at + 1, 0), |from| (at, from));
     let value = command.get(word)?.text.get(from..)?;
     let Some((user, rest)) = split_login(value, sign) else {
+        // Samba's `-u "user;password"` is tried for every program, so a mismatch says nothing about the word.
         return if sign == ';' { None } else { Some(WordMeaning::Harmless) };
     };
 

@@ -18,22 +18,27 @@ const KEY_FILES: &[&str] = &[
 const SETTINGS: &[&str] =
     &["database", "db", "dsn", "email", "id", "login", "string", "uri", "url", "user", "username"];
 
-/// Whether the name of a variable asks for a value, such as a password, and not for a file.
+/// Whether the name of a variable asks for a value, such as a password, and not for a file. If so, a path as in
+/// `DB_PASSWORD: /run/secrets/db` is probably a mistake.
 pub fn takes_value(name: &str) -> bool {
     let segments = segments(name);
     let words: Vec<&str> = segments.iter().collect();
     let is_path = |it: &&str| PATHS.contains(it) || (it.ends_with("file") && *it != "profile");
 
     match words.as_slice() {
+        // As in `TOKEN_PATH` and `PGPASSFILE`.
         _ if words.iter().any(is_path) => false,
+        // These last words often name a file, as `GOOGLE_APPLICATION_CREDENTIALS` does.
         []
         | [.., "credential" | "credentials" | "creds" | "privatekey" | "privkey" | "secrets"] => {
             false
         }
+        // An `API_KEY` is a value, but an `SSH_PRIVATE_KEY` is a file.
         [before @ .., "key"] => {
             name_sensitivity(name) >= NameSensitivity::Secret
                 && !before.iter().any(|it| KEY_FILES.contains(it))
         }
+        // Plain settings such as `SMTP_USER` take a value too. `DB_PASSWORD_SECRET` takes the name of a Docker secret.
         [.., last] => {
             SETTINGS.contains(last)
                 || (name_sensitivity(name) >= NameSensitivity::Secret && !takes_name(name))

@@ -65,9 +65,10 @@ const MARKS: &[Mark] = &[
     Begins("<|"),
 ];
 
-/// Whether the value is fetched from elsewhere.
+/// Whether a value only refers to a credential that is stored elsewhere, as `$PASSWORD`, `op://vault/item` and
+/// `{{ password }}` do. [`MARKS`] lists the syntax of secret stores, encryption tools and templates.
 pub(super) fn is_reference(value: &str) -> bool {
-    // A script that writes a configuration file leaves quotes around the value.
+    // A script that writes a configuration file leaves quotes around the value, and maybe the `\n` of `printf`.
     let quoted = value.trim_suffix("\\n");
     let value = quoted.trim_matches(['"', '\'']);
 
@@ -77,8 +78,11 @@ pub(super) fn is_reference(value: &str) -> bool {
         Within(start, end) => value.starts_with(start) && value.ends_with(end),
     };
 
+    // `UNKNOWN` replaces a variable without a default. A `$` in a random key is not meant as one, though.
     let has_unknown_variable = || value.contains(UNKNOWN) && !is_cut_key(value);
+    // As in `$(cat FILE)` and `sys.env("KEY")`.
     let is_computed = || is_command(value) || is_lookup(quoted.trim_start_matches(['"', '\'']));
+    // As in `$PASSWORD`, YAML's `!secret db_password`, and the `%s` of `printf`.
     let is_substituted = || starts_with_variable(value) || is_tagged(value) || is_format(value);
 
     MARKS.iter().any(has) || has_unknown_variable() || is_computed() || is_substituted()

@@ -158,10 +158,13 @@ impl Walk<'_> {
         }
     }
 
+    /// Records the parts of a command, and of those nested in it, that are data rather than shell code, such as a
+    /// here-document. `output` says whether what it prints is kept in a file or by a client, or is only shown.
     fn command(&mut self, command: &ShellCommand, output: Output) {
         match command {
             ShellCommand::Simple(simple) => self.simple(simple, output.after(&simple.redirects)),
             ShellCommand::Pipe(stages) => {
+                // What becomes of a stage's output depends on the stages after it, so start with the last one.
                 let mut output = output;
                 for stage in stages.iter().rev() {
                     self.command(stage, output);
@@ -189,12 +192,18 @@ impl Walk<'_> {
             }
             ShellCommand::Function { body, .. } => self.commands(body, output),
             ShellCommand::Redirected(inner, redirects) => {
+                // A compound command, as in `done <<EOF`, has no program name.
                 self.here_documents(redirects, "");
                 self.command(inner, output.after(redirects));
             }
         }
     }
 
+    /// Records the parts of a simple command that are data rather than shell code. `output` says whether what it prints
+    /// is kept in a file or by a client, or is only shown.
+    ///
+    /// A *passage* is text that can have settings, like a config file. A *pattern* only matches text, so a password
+    /// that seems to be in it is not reported.
     fn simple(&mut self, command: &SimpleCommand, output: Output) {
         let program = program(command);
         self.here_documents(&command.redirects, program);
@@ -202,21 +211,25 @@ impl Walk<'_> {
         let words = self.locate_words(command);
         for &(at, word) in &words {
             match content(word, at) {
+                // A string of several lines after `sh -c` is a script of its own.
                 Some(script) if is_shell(program) && word.contains('\n') => self.nested(script),
                 _ => self.word(word, at, program),
             }
         }
 
+        // The arguments follow any assignments and the name of the program.
         let first_argument = words.iter().take_while(|(_, word)| is_assignment(word)).count() + 1;
         let arguments = words.get(first_argument..).unwrap_or_default();
         let Some(all) = extent(arguments) else { return };
-        let edits_file =
+        let edits_in_place =
             || arguments.iter().any(|(_, it)| it.starts_with("-i") || it.starts_with("--in"));
         if matches!(program, "echo" | "printf") && output == Output::Kept {
+            // As in `echo "requirepass hunter2" >> redis.conf`.
             let options = arguments.iter().take_while(|(_, word)| word.starts_with('-')).count();
             self.printed(&arguments[options..]);
         } else if FILTERS.contains(&program) {
-            if output == Output::Kept || (matches!(program, "sed" | "yq") && edits_file()) {
+            // The arguments of a filter can end up in a file, as with `sed -i 's/^password=.*/password=hunter2/' FILE`.
+            if output == Output::Kept || (matches!(program, "sed" | "yq") && edits_in_place()) {
                 self.add_passage(all);
             } else {
                 self.texts.patterns.push(self.in_outermost(all));
@@ -238,17 +251,23 @@ impl Walk<'_> {
         located.collect()
     }
 
+    /// Records the here-documents (`<<EOF`) and here-strings (`<<<`) that `program` reads as *passages*: data that can
+    /// have settings, like a config file.
     fn here_documents(&mut self, redirects: &[Redirect], program: &str) {
         for redirect in redirects {
             let Redirect::Here { at, text } = redirect else { continue };
             let range = *at..at + text.len();
+            // A here-document has whole lines, whereas a here-string is one word.
             let is_document = text.ends_with('\n');
+            // A document that a shell reads, or that starts with `#!/bin/sh`, is code after all.
             if is_document && (is_shell(program) || is_shell_script(text)) {
                 self.nested(range);
                 continue;
             }
 
             self.add_passage(range);
+            // A client takes a here-string like the output of `echo`, but a filter such as `grep` only searches it. The
+            // lines of a document need no such record, because they are searched like any other line.
             if !is_document
                 && !FILTERS.contains(&program)
                 && let Some(string) = content(text, *at)
@@ -258,14 +277,16 @@ impl Walk<'_> {
         }
     }
 
-    /// Adds the lines of a `word` that has several, and the texts of the commands that are substituted in it.
+    /// Records a quoted `word` of several lines as a *passage*: data that can have settings, like a config file. Each
+    /// `$(…)` in a word is a script of its own. `at` is the offset of the word, and `program` gets it as an argument.
     fn word(&mut self, word: &str, at: usize, program: &str) {
+        // The argument of a filter such as `awk` is code, even if it has several lines.
         let is_text = word.contains('\n') && !FILTERS.contains(&program);
         if !is_text && !word.contains("$(") {
             return;
         }
 
-        // The line in which an assignment starts is code.
+        // The line in which an assignment starts must count as code, so its first byte stays out of the passage.
         let mut literal_start = at + usize::from(is_assignment(word));
         let is_command = |piece: &ShellPiece| {
             matches!(piece.kind, PieceKind::Expansion { .. }) && piece.text.starts_with("$(")

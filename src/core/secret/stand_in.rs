@@ -42,6 +42,7 @@ fn is_chosen_by_owner(name: &str) -> bool {
 
 /// Whether a value is only words, which say that it is not real, as in `this-is-not-a-real-token` or `fake_api_key`.
 fn says_not_real(value: &str) -> bool {
+    /// Words that can stand around the noun of a placeholder.
     const FILLERS: [&str; 10] =
         ["a", "access", "api", "client", "fake", "is", "my", "test", "this", "value"];
     const NOUNS: [&str; 8] =
@@ -61,19 +62,23 @@ fn says_not_real(value: &str) -> bool {
     let words: Vec<&str> = segments.iter().collect();
     let without_articles: Vec<_> =
         words.iter().copied().filter(|it| !matches!(*it, "a" | "the")).collect();
-    // `notarealkey` has no separators. `not-really-secure` starts with the same letters, but is a working password.
-    let is_denied = |rest: &str| {
-        if let Some(rest) = rest.strip_prefix("ly") {
-            return matches!(rest, "needed" | "used")
-                || NOUNS.contains(&rest.trim_start_matches('a'));
+    let has_not_real = without_articles.windows(2).any(|it| it == ["not", "real"]);
+
+    // `notarealkey` has no separators, so the `rest` after "not real" or "not a real" must show that it is meant so.
+    let completes_denial = |rest: &str| {
+        // `not-really-needed` and `not-really-a-password` are placeholders, but `not-really-secure` is a password.
+        if let Some(after_really) = rest.strip_prefix("ly") {
+            return matches!(after_really, "needed" | "used")
+                || NOUNS.contains(&after_really.trim_start_matches('a'));
         }
+        // "Is" doesn't count, because it also continues `notrealistic`.
         rest.is_empty()
             || FILLERS.iter().chain(&NOUNS).any(|it| rest.starts_with(it) && *it != "is")
             || NOUNS.iter().any(|it| rest.ends_with(it))
     };
-    let denies = without_articles.windows(2).any(|it| it == ["not", "real"])
-        || after_denial(&words.concat()).is_some_and(is_denied);
-    // A passphrase such as `fake-horse-staple` can have this word too.
+    let denies = has_not_real || after_denial(&words.concat()).is_some_and(completes_denial);
+
+    // A passphrase such as `fake-horse-staple` can have "fake" too, so all other words must be generic.
     let is_filler =
         |it: &&str| FILLERS.contains(it) || name_sensitivity(it) > NameSensitivity::None;
     denies || (words.len() > 1 && words.contains(&"fake") && words.iter().all(is_filler))

@@ -32,12 +32,14 @@ pub(crate) fn is_sample(value: &str) -> bool {
     WORDS.iter().any(|it| letters.contains(it)) || RUNS.iter().any(|it| lower.contains(it))
 }
 
-/// Whether a word in lower case is made of common words: `mypassword`.
+/// Whether a part of a password, in lower case, is easy to guess: a number, a common word, or several common words run
+/// together, as in `mypassword`.
 fn is_common(word: &str) -> bool {
     let is_listed = |it: &str| words().common.contains(it) || words().weak.contains(it);
     if word.bytes().all(|it| it.is_ascii_digit()) || is_listed(word) {
         return true;
     }
+    // The search below would be too slow for a long word, and would slice other text than ASCII within a character.
     if word.len() > 40 || !word.is_ascii() {
         return false;
     }

@@ -150,15 +150,18 @@ pub(super) fn table() -> &'static Table {
 }
 
 impl Table {
-    /// Sorts the keywords of the formats by the way in which they are searched for.
+    /// Indexes the token formats by their keywords, such as `ghp_`, so that only a format whose keyword occurs in a
+    /// text needs its regular expression run.
     fn new(shapes: Vec<TokenFormat>) -> Self {
         let mut in_texts = Vec::new();
         let mut signs = Vec::new();
         let mut in_words = Vec::new();
         for (index, shape) in shapes.iter().enumerate() {
             if shape.has_blanks {
+                // Such a token spans several words, as a PEM header does, so the whole text is searched.
                 in_texts.extend(shape.keywords().map(|word| (Finder::new(word), index)));
             } else if let [sign] = shape.keywords.as_bytes() {
+                // A single character, such as the `.` of a Discord token, gets a search for that byte.
                 signs.push((*sign, index));
             } else {
                 in_words.extend(shape.keywords().map(|word| (word, index)));
@@ -166,48 +169,56 @@ impl Table {
         }
 
         let in_words = Prefilter::new(in_words.into_iter());
+        // `least` is the minimum length of a token. Words that are too short for any format are never searched.
         let single_words = shapes.iter().filter(|it| !it.has_blanks);
         let shortest = single_words.map(|it| it.least).min().unwrap_or_default();
+        // Some formats have no keyword, and count only under a name such as `AWS_SECRET_ACCESS_KEY`.
         let named = (0..shapes.len()).filter(|&index| !shapes[index].names.is_empty()).collect();
         Self { shapes, in_words, signs, in_texts, shortest, named }
     }
 
-    /// Adds the formats to `found` that have a keyword in `word`, and that it is long enough for.
+    /// Adds to `found` the index of each token format that the `word` of `text` might match: the word has one of its
+    /// keywords, such as `ghp_`, and at least the length of its shortest token.
     fn add_candidates_in_word(&self, text: &str, word: &Range<usize>, found: &mut Vec<usize>) {
-        let mut add = |offset: usize, owner: usize| {
-            let shape = &self.shapes[owner];
-            let fits = word.len() >= shape.least && !found.contains(&owner);
+        let mut add = |offset: usize, index: usize| {
+            let shape = &self.shapes[index];
+            let fits = word.len() >= shape.least && !found.contains(&index);
+            // A token's prefix doesn't count right after a letter or digit, as in `xghp_`.
             if fits && shape.may_begin(text, word.start + offset) {
-                found.push(owner);
+                found.push(index);
             }
         };
 
         let bytes = &text.as_bytes()[word.clone()];
-        for &(sign, owner) in &self.signs {
-            if bytes.len() >= self.shapes[owner].least
+        // `signs` has the keywords of a single character, and `in_words` the others.
+        for &(sign, index) in &self.signs {
+            if bytes.len() >= self.shapes[index].least
                 && let Some(offset) = memchr::memchr(sign, bytes)
             {
-                add(offset, owner);
+                add(offset, index);
             }
         }
         self.in_words.each(&text[word.clone()], add);
     }
 
-    /// Returns the sorted indexes of the formats whose keyword occurs in `text`.
+    /// Returns the sorted indexes of the token formats whose keyword, such as `ghp_`, occurs in `text`. Only their
+    /// regular expressions need to be run.
     pub(super) fn candidates(&self, text: &str) -> Vec<usize> {
         let mut found: Vec<usize> = Vec::new();
         for word in long_words(text, self.shortest) {
             self.add_candidates_in_word(text, &word, &mut found);
         }
 
-        // Formats with blanks span several words.
-        for (keyword, owner) in &self.in_texts {
-            let shape = &self.shapes[*owner];
-            if text.len() < shape.least || found.contains(owner) {
+        // Formats with whitespace, such as a PEM header, span several words.
+        for (keyword, index) in &self.in_texts {
+            let shape = &self.shapes[*index];
+            let is_too_short = text.len() < shape.least;
+            if is_too_short || found.contains(index) {
                 continue;
             }
+            // A keyword that starts the token doesn't count right after a letter or digit.
             if keyword.find_iter(text.as_bytes()).any(|at| shape.may_begin(text, at)) {
-                found.push(*owner);
+                found.push(*index);
             }
         }
 
@@ -253,12 +264,14 @@ pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
     }
 }
 
-/// Finds password hashes in a text before interpolation.
+/// Finds password hashes in a text before interpolation. That would take parts of a hash such as `$apr1$…` for
+/// variables, but the file still exposes it.
 pub(super) fn find_hashes(raw: &str, found: &mut LeakCollector) {
     let written = InterpolatedText::verbatim(raw);
     let table = table();
     for at in table.candidates(raw) {
         let shape = &table.shapes[at];
+        // In the table of token formats, all password hashes have this provider.
         if shape.provider != "hash" {
             continue;
         }
@@ -341,12 +354,17 @@ fn report(
 /// Returns the range and gravity of the private key with the given PEM header, or `None` if the
 /// header belongs to a search pattern or a template.
 fn pem_key(text: &str, header: Range<usize>) -> Option<(Range<usize>, LeakSeverity)> {
+    /// How many characters after a header without an `END` line are searched for key data.
+    const NEARBY_LENGTH: usize = 200;
+
     let key = to_end_of_key(text, header.clone());
-    if key == header {
+    let lacks_end_line = key == header;
+    if lacks_end_line {
         // The body may be in another string, such as the next comment line, so only a header that
         // is quoted on its own and not followed by key data is dismissed.
         let rest = &text[header.end..];
-        let nearby = &rest[..rest.char_indices().nth(200).map_or(rest.len(), |(at, _)| at)];
+        let nearby =
+            &rest[..rest.char_indices().nth(NEARBY_LENGTH).map_or(rest.len(), |(at, _)| at)];
         let is_pattern = rest.starts_with(['"', '\'']) && !has_key_data(nearby);
         return (!is_pattern).then_some((key, LeakSeverity::Major));
     }
@@ -355,8 +373,10 @@ fn pem_key(text: &str, header: Range<usize>) -> Option<(Range<usize>, LeakSeveri
     if has_key_data(body) {
         Some((key, LeakSeverity::Major))
     } else {
-        (!body.contains(UNKNOWN) && !body.contains("{{"))
-            .then_some((key, LeakSeverity::Placeholder))
+        // A variable, which `UNKNOWN` replaces, or a template supplies the key. Any other body, such as `...`, is a
+        // placeholder.
+        let is_template = body.contains(UNKNOWN) || body.contains("{{");
+        (!is_template).then_some((key, LeakSeverity::Placeholder))
     }
 }
 

@@ -15,25 +15,27 @@ use crate::secret::value::judge_url_password;
 use crate::secret::written::InterpolatedText;
 use std::ops::Range;
 
-/// Finds the passwords of all URLs in a text.
+/// Finds the credentials in all URLs of a text, and in addresses without a scheme such as `app:password@db:5432`.
 pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
-    let signs: Vec<usize> = signs(text).collect();
-    in_queries(&signs, written, found);
-    in_paths(&signs, written, found);
+    let scheme_ends: Vec<usize> = scheme_ends(text).collect();
+    in_queries(&scheme_ends, written, found);
+    in_paths(&scheme_ends, written, found);
 
+    // All other forms have the credential before an `@`.
     if memchr::memchr(b'@', text.as_bytes()).is_none() {
         return;
     }
 
-    for sign in signs {
-        let has_scheme = text[..sign].ends_with(|it: char| it.is_ascii_alphanumeric());
-        if has_scheme && let Some(range) = password_after(text, sign + "://".len(), ':') {
+    for end in scheme_ends {
+        let has_scheme = text[..end].ends_with(|it: char| it.is_ascii_alphanumeric());
+        if has_scheme && let Some(range) = password_after(text, end + "://".len(), ':') {
             report(range, written, found);
         }
     }
     in_connection_strings(written, found);
     for at in memchr::memchr_iter(b'@', text.as_bytes()) {
+        // A user without a password can be a key, as in `discord://TOKEN@channel`.
         let key = LoneUser::before(text, at).filter(LoneUser::is_secret_key).map(|it| it.range);
         if let Some(range) = key.or_else(|| password_without_scheme(text, at)) {
             report(range, written, found);
@@ -82,20 +84,22 @@ fn password_without_scheme(text: &str, at: usize) -> Option<Range<usize>> {
 /// Finds the passwords in the connection strings of Oracle and of Go's drivers, which have no `://`.
 fn in_connection_strings(written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
-    for (at, sign) in text.match_indices("oracle:thin:") {
-        if let Some(range) = password_after(text, at + sign.len(), '/')
+    for (at, prefix) in text.match_indices("oracle:thin:") {
+        // The login comes first, as in `oracle:thin:scott/tiger@host`. After an `@`, a slash belongs to the address.
+        if let Some(range) = password_after(text, at + prefix.len(), '/')
             && !text[at..range.start].contains('@')
         {
             report(range, written, found);
         }
     }
 
-    for (sign, open) in [("@tcp(", ':'), ("@unix(", ':'), ("@//", '/'), ("@(", ':')] {
-        for (at, _) in text.match_indices(sign) {
+    // Go writes `app:password@tcp(db:3306)`, and Oracle `scott/password@//db`.
+    for (host_start, separator) in [("@tcp(", ':'), ("@unix(", ':'), ("@//", '/'), ("@(", ':')] {
+        for (at, _) in text.match_indices(host_start) {
             // A regular expression such as `mailto:(.*)@(.*)` has no host.
-            let is_pattern =
-                sign == "@(" && text[at + sign.len()..].starts_with(['.', '[', '?', '*', '\\']);
-            if !is_pattern && let Some(range) = password_before(text, at, open) {
+            let is_pattern = host_start == "@("
+                && text[at + host_start.len()..].starts_with(['.', '[', '?', '*', '\\']);
+            if !is_pattern && let Some(range) = password_before(text, at, separator) {
                 report(range, written, found);
             }
         }
@@ -103,7 +107,7 @@ fn in_connection_strings(written: &InterpolatedText, found: &mut LeakCollector) 
 }
 
 /// Returns the offset of each `://`. Searches for slashes, which are rarer than colons.
-fn signs(text: &str) -> impl Iterator<Item = usize> {
+fn scheme_ends(text: &str) -> impl Iterator<Item = usize> {
     let bytes = text.as_bytes();
     let slashes = memchr::memchr_iter(b'/', bytes);
     slashes
@@ -139,24 +143,28 @@ const NOTIFIED: &[&str] = &[
     "zulip",
 ];
 
-/// Finds the tokens in the paths of notification URLs.
-fn in_paths(signs: &[usize], written: &InterpolatedText, found: &mut LeakCollector) {
+/// Finds the tokens in the paths of notification URLs, as in `gotify://push.example.com/TOKEN`. `scheme_ends` has the
+/// offset of each `://` in the text.
+fn in_paths(scheme_ends: &[usize], written: &InterpolatedText, found: &mut LeakCollector) {
+    const MIN_TOKEN_LENGTH: usize = 14;
+
     let text: &str = &written.text;
-    for &sign in signs {
+    for &scheme_end in scheme_ends {
         let is_letter = |it: char| it.is_ascii_alphanumeric();
-        let scheme = text[..sign].rsplit(|it| !is_letter(it)).next().unwrap_or_default();
+        let scheme = text[..scheme_end].rsplit(|it| !is_letter(it)).next().unwrap_or_default();
         if !NOTIFIED.contains(&scheme) {
             continue;
         }
 
-        let mut at = sign + 3;
+        let mut at = scheme_end + "://".len();
         let rest = rest_of_url(text, at);
         let end = rest.find(|it| is_delimiter(it) || it == '?').unwrap_or(rest.len());
         for part in rest[..end].split('/') {
+            // The position of the token depends on the service. Its form tells it from a host, a channel or an ID.
             let is_plain =
                 part.bytes().all(|it| it.is_ascii_alphanumeric() || b"._-".contains(&it));
             let has_capitals = part.bytes().any(|it| it.is_ascii_uppercase());
-            if part.len() > 13 && is_plain && has_capitals && looks_random(part) {
+            if part.len() >= MIN_TOKEN_LENGTH && is_plain && has_capitals && looks_random(part) {
                 report(at..at + part.len(), written, found);
             }
             at += part.len() + 1;
@@ -165,12 +173,12 @@ fn in_paths(signs: &[usize], written: &InterpolatedText, found: &mut LeakCollect
 }
 
 /// Finds the credentials in the queries of all URLs in a text.
-fn in_queries(signs: &[usize], written: &InterpolatedText, found: &mut LeakCollector) {
+fn in_queries(scheme_ends: &[usize], written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
-    for &sign in signs {
-        let rest = rest_of_url(text, sign);
+    for &at in scheme_ends {
+        let rest = rest_of_url(text, at);
         if let Some(question_mark) = rest.find('?') {
-            in_query(sign + question_mark + 1..sign + rest.len(), written, found);
+            in_query(at + question_mark + 1..at + rest.len(), written, found);
         }
     }
 }

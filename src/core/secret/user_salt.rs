@@ -47,7 +47,8 @@ fn is_within(offset: usize, records: &[Range<usize>]) -> bool {
     started.last().is_some_and(|it| it.contains(&offset))
 }
 
-/// Locates the members of `users` in YAML or JSON, and the list items that name a user.
+/// Returns the sorted byte ranges of the mappings in YAML or JSON that each describe one user. A salt in such a record
+/// need not be secret.
 fn yaml_records(text: &str) -> Vec<Range<usize>> {
     let root = yaml::parse(SourceId::default(), text).root;
     let mut records = Vec::new();
@@ -56,6 +57,7 @@ fn yaml_records(text: &str) -> Vec<Range<usize>> {
         let items = parent.as_list().into_iter().flatten().map(|it| ("", it));
         let entries = parent.as_map().into_iter().flat_map(|it| &it.entries);
         for (child_key, child) in items.chain(entries.map(|it| (it.key.text.as_str(), &it.node))) {
+            // A record is directly under a key such as `users`, or is a list item with a key such as `username`.
             let is_record = child.as_map().is_some()
                 && (is_one_of(key, COLLECTIONS)
                     || (parent.as_list().is_some() && names_user(child)));
@@ -91,7 +93,8 @@ fn xml_records(text: &str) -> Vec<Range<usize>> {
     records.collect()
 }
 
-/// Locates the lines of tables such as `[[users]]` and `[users.ann]` in TOML.
+/// Returns the byte ranges of the lines in TOML tables that each describe one user, such as `[[users]]` and
+/// `[users.ann]`. A salt in such a record need not be secret.
 fn toml_records(text: &str) -> Vec<Range<usize>> {
     let mut records = Vec::new();
     let mut is_in_record = false;
@@ -100,6 +103,7 @@ fn toml_records(text: &str) -> Vec<Range<usize>> {
         let start = end;
         end += line.len();
         if let Some(header) = line.trim_end().strip_circumfix('[', ']') {
+            // `[users.ann]` gives `users`, and `[[users]]` gives `users]`, whose bracket the comparison ignores.
             let collection = header.strip_prefix('[').or_else(|| header.rsplit('.').nth(1));
             is_in_record = collection.is_some_and(|it| is_one_of(it, COLLECTIONS));
         }

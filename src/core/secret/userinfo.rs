@@ -38,8 +38,10 @@ fn line_before(text: &str, at: usize) -> &str {
     before.unwrap_or_default().rsplit('\n').next().unwrap_or_default()
 }
 
-/// Whether `delimiter` closes something that was opened `before` the URL.
+/// Whether a `delimiter` in a URL ends it, because it closes a quote or bracket around the URL. Otherwise, it may be a
+/// part of a password. `before` is the line up to the URL's user or host, and `after` follows the delimiter.
 fn is_closing(delimiter: char, before: &str, after: &str) -> bool {
+    // The password or the host goes on, as in `"mysql://app:Kx9"Tq@db"`.
     if after.starts_with(|it: char| it.is_alphanumeric() || it == '@' || it == delimiter) {
         return false;
     }
@@ -51,6 +53,7 @@ fn is_closing(delimiter: char, before: &str, after: &str) -> bool {
         '|' => before_scheme().ends_with('|'),
         ')' => before_scheme().ends_with('('),
         '>' => before_scheme().ends_with('<'),
+        // This starts the closing tag in `<url>http://web</url>`.
         '<' => before.contains('>') && after.starts_with('/'),
         _ => false,
     }
@@ -78,7 +81,8 @@ fn is_operator(text: &str, at: usize) -> bool {
 pub(super) fn password_after(text: &str, at: usize, separator: char) -> Option<Range<usize>> {
     let (user, rest) = split_login(without_next_url(rest_of_url(text, at)), separator)?;
     let password = &rest[..end_of_password(rest)?];
-    // The `?` in `app_${user:?}` does not start a query.
+    // If the supposed user has a `/` or the like, the separator is after the host, as in `http://web/a:b@c`. Variables
+    // don't count, because the `?` in `app_${user:?}` does not start a query.
     let mut outside_variables =
         user.split('}').map(|it| it.split_once("${").map_or(it, |(before, _)| before));
     if password.is_empty() || outside_variables.any(|it| it.contains(['/', '?', '#', '|'])) {
@@ -86,12 +90,15 @@ pub(super) fn password_after(text: &str, at: usize, separator: char) -> Option<R
     }
 
     let is_http = text[..at].ends_with("http://") || text[..at].ends_with("https://");
+    // A colon has other meanings too. This one is inside the address in `http://[::1]:8080/@ann`.
     let is_ipv6 = user.contains('[') && !user.contains(']');
+    // As in `file://C:\Users\ann@example`.
     let is_drive =
         user.len() == 1 && user.contains(char::is_uppercase) && rest.starts_with(['/', '\\']);
     // As in `ssh://git@host:team/app@v1`.
     let is_repository =
         user.contains('@') && password.contains('/') && !looks_like_password(password);
+    // As in `https://example.com:8080/path/@scope`.
     let is_port = !user.is_empty() && starts_with_port(password, is_http);
 
     let start = at + user.len() + 1;
@@ -104,18 +111,23 @@ pub(super) fn password_before(text: &str, at: usize, separator: char) -> Option<
     let word = line_before(text, at).rsplit(char::is_whitespace).next()?;
     let is_in_name = |it: char| it.is_alphanumeric() || ['_', '}', UNKNOWN].contains(&it);
 
+    // The separator follows the user, whose name can end in a variable. The colon in `${USER:-app}` is not one.
     let separators = word
         .match_indices(separator)
         .filter(|(it, _)| word[..*it].ends_with(is_in_name) && !is_operator(word, *it));
     let mut candidates = separators.map(|(it, _)| at - word.len() + it + 1..at);
+    // The password can contain the separator too, so the first plausible candidate wins.
     candidates.find(|range| {
         let password = &text[range.clone()];
+        // The separator belongs to a `://`, or to an earlier address in a list.
         let spans_addresses = password.starts_with("//")
             || ["@tcp(", "@unix(", "@//"].iter().any(|it| password.contains(it));
+        // A closing quote or bracket before the `@` shows that the separator is in another string.
+        let reaches_host = || rest_of_url(text, range.start).len() > password.len();
         !password.is_empty()
             && !spans_addresses
             && !starts_with_port(password, false)
-            && rest_of_url(text, range.start).len() > password.len()
+            && reaches_host()
     })
 }
 
@@ -139,8 +151,11 @@ fn end_of_password(rest: &str) -> Option<usize> {
     Some(end)
 }
 
-/// Whether the text between two `@` is a host and more, as in `db/shop?owner=ann` or `example.org/app.git`.
+/// Whether the text between two `@` of a URL is a host and more, as in `db/shop?owner=ann` or `example.org/app.git`.
+///
+/// If so, the first `@` ends the password. Otherwise, it is a part of the password, as in `amqp://app:p@ss@broker`.
 fn starts_with_host(text: &str) -> bool {
+    // A host can't have an `@`, so something such as a path or a query must start before the second one.
     let Some(end) = text.find(|it| "/?#,;".contains(it) || is_delimiter(it)) else { return false };
     let (address, rest) = text.split_at(end);
     let (host, port) = address.rsplit_once(':').unwrap_or((address, ""));
@@ -150,8 +165,10 @@ fn starts_with_host(text: &str) -> bool {
     };
     let is_domain = host.rsplit_once('.').is_some_and(|(_, last)| is_word(last));
     let has_query = rest.contains(['?', ';']) && has_parameter(rest);
+    // `UNKNOWN` replaces a variable, as in `${DB_HOST}/shop`.
     let is_host = is_domain || host.parse::<Ipv4Addr>().is_ok() || host.contains(UNKNOWN);
     let has_port = || port.parse::<u16>().is_ok();
+    // A password such as `p@ss/word` can have one slash, so a plain host name needs at least two.
     let is_word_with_long_path = || is_word(host) && rest.matches('/').count() > 1;
     is_host || has_port() || has_query || is_word_with_long_path()
 }

@@ -33,11 +33,15 @@ const HARMLESS: &[(Test, NameSensitivity)] = &[
     (is_query_key, NameSensitivity::Evidence),
 ];
 
-/// Returns the gravity of a value whose name has the given level, or `None` if the value is not a
-/// credential.
+/// Returns how harmful it is to expose a value, or `None` if the value is not a credential.
+///
+/// `level` says how strongly its name suggests one: `Password` for `DB_PASSWORD`, `Secret` for `API_TOKEN`, and
+/// `Evidence` for a vague name such as `KEY`, under which the value itself must look like a key.
 pub(super) fn classify_credential(value: &str, level: NameSensitivity) -> Option<LeakSeverity> {
     let value = value.trim();
-    let is_harmless = || HARMLESS.iter().any(|(is, most)| level <= *most && is(value));
+    // These tests recognize paths, Booleans and the like. Some stop below `Password`: a host name can be a password.
+    let is_harmless =
+        || HARMLESS.iter().any(|(test, highest_level)| level <= *highest_level && test(value));
     if level == NameSensitivity::None || value.len() > LONGEST || is_harmless() {
         return None;
     }
@@ -46,19 +50,20 @@ pub(super) fn classify_credential(value: &str, level: NameSensitivity) -> Option
         return Some(LeakSeverity::Major);
     }
     if is_number(value) {
-        let least = if level == NameSensitivity::Password { 3 } else { 6 };
-        return (level > NameSensitivity::Evidence && value.len() >= least)
+        // A short number, such as `3600`, is probably a setting, but a password can be as short as a PIN.
+        let min_length = if level == NameSensitivity::Password { 3 } else { 6 };
+        return (level > NameSensitivity::Evidence && value.len() >= min_length)
             .then_some(LeakSeverity::Minor);
     }
     if level == NameSensitivity::Evidence {
         return looks_random(value).then_some(LeakSeverity::Major);
     }
-    Some(weight(value))
+    Some(gravity_by_strength(value))
 }
 
 /// Like [`classify_credential`], for a position that can only hold a password.
 pub(super) fn judge_password(value: &str) -> Option<LeakSeverity> {
-    (!value.is_empty() && !is_reference(value)).then(|| weight(value))
+    (!value.is_empty() && !is_reference(value)).then(|| gravity_by_strength(value))
 }
 
 /// Like [`judge_password`], for the password in a URL.
@@ -67,10 +72,14 @@ pub(super) fn judge_url_password(value: &str) -> Option<LeakSeverity> {
     if value.starts_with('<') && value.ends_with('>') && !looks_like_password(value) {
         return None;
     }
-    if only_resembles_template(value) { Some(weight(value)) } else { judge_password(value) }
+    if only_resembles_template(value) {
+        Some(gravity_by_strength(value))
+    } else {
+        judge_password(value)
+    }
 }
 
-fn weight(value: &str) -> LeakSeverity {
+fn gravity_by_strength(value: &str) -> LeakSeverity {
     if is_placeholder(value) {
         LeakSeverity::Placeholder
     } else if is_weak(value) {
@@ -207,16 +216,19 @@ fn is_description(value: &str) -> bool {
         !label.is_empty()
             && label.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == b'-')
     };
+    // A host needs a well-known ending and two more labels, as in `salt.example.com`.
     let mut labels = value.rsplit('.');
     let is_host = labels.next().is_some_and(|it| ENDINGS.contains(&it))
         && labels.clone().count() > 1
         && labels.all(is_label);
 
+    // An account is like an email address, but a suffix such as `-main` can follow the ending.
     let is_account = value.split_once('@').is_some_and(|(user, domain)| {
         let has_ending = domain.split(['.', '-']).skip(1).any(|it| ENDINGS.contains(&it));
         has_ending && domain.contains('.') && user.split('.').chain(domain.split('.')).all(is_label)
     });
 
+    // As in `eth,usdc`.
     let is_short = |name: &str| name.len() < 6 && name.bytes().all(|it| it.is_ascii_alphabetic());
     let is_list = || value.contains(',') && value.split(',').all(is_short);
     is_sentence(value) || is_host || is_account || is_list()

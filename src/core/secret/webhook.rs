@@ -8,7 +8,10 @@ use crate::secret::url_key::is_generated_key;
 use crate::secret::userinfo::{is_delimiter, rest_of_url};
 use crate::secret::written::InterpolatedText;
 
-/// Finds the keys in URLs whose host or path says that they are webhooks, or whose variable has such a `name`.
+/// Finds the keys in the URLs of webhooks, as in `https://chat.example.org/hooks/KEY`.
+///
+/// Other URLs have random IDs too. So the word "hook" or "webhook" must be in the `name` of the variable, in the host,
+/// or in the path before the key.
 pub(super) fn find(name: Option<&str>, written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
     for sign in memmem::find_iter(text.as_bytes(), "://") {
@@ -22,7 +25,8 @@ pub(super) fn find(name: Option<&str>, written: &InterpolatedText, found: &mut L
         let mut parts = rest_of_url(text, host).split(|it| is_delimiter(it) || "?#,;".contains(it));
         let mut start = host;
         for segment in parts.next().unwrap_or_default().split('/') {
-            if is_hook && start > host && is_generated_key(segment) {
+            let is_in_path = start > host;
+            if is_hook && is_in_path && is_generated_key(segment) {
                 let leak = RawLeak {
                     range: start..start + segment.len(),
                     kind: LeakKind::Token { provider: "webhook", kind: "webhook key" },

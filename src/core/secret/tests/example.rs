@@ -39,6 +39,8 @@ impl Maker {
         texts.swap_remove(texts.iter().rposition(String::is_empty).unwrap_or(0))
     }
 
+    /// Generates text for one alternative of the regular expression, up to the next `|` or `)`. Each atom is repeated
+    /// as often as its quantifier requires, or once more if that is allowed.
     fn sequence(&mut self) -> String {
         let mut text = String::new();
         while let Some(letter) = self.peek().filter(|it| !matches!(it, '|' | ')')) {
@@ -54,6 +56,7 @@ impl Maker {
                     text.push_str(&first);
                     continue;
                 }
+                // Read the atom again, so that a class such as `[a-z]` gives a new random character.
                 self.at = from;
                 let again = self.atom(letter);
                 text.push_str(&again);
@@ -63,21 +66,26 @@ impl Maker {
         text
     }
 
+    /// Generates text for one atom of the regular expression: a literal, an anchor, an escape, a class or a group.
+    /// `letter` is its first character, which has not been consumed yet.
     fn atom(&mut self, letter: char) -> String {
         self.at += 1;
         match letter {
             '^' | '$' => String::new(),
             '\\' => match self.take() {
+                // A word boundary has no text, and the token formats only use `\s` for optional whitespace.
                 'b' | 's' => String::new(),
                 'd' => self.random(10).to_string(),
                 escaped => escaped.to_string(),
             },
             '[' => self.class().to_string(),
             '(' => {
+                // The `?:` or `?i:` at the start of a group matches nothing.
                 if self.peek() == Some('?') {
                     while self.take() != ':' {}
                 }
                 let text = self.alternatives();
+                // Skip the closing parenthesis.
                 self.at += 1;
                 text
             }
@@ -95,6 +103,7 @@ impl Maker {
                 '\\' => self.take(),
                 letter => letter,
             };
+            // A `-` at the end of the class stands for itself.
             let is_range = self.peek() == Some('-') && self.pattern[self.at + 1] != ']';
             self.at += usize::from(is_range);
             let last = if is_range { self.take() } else { first };
@@ -102,6 +111,7 @@ impl Maker {
         }
         self.at += 1;
 
+        // None of the negated classes in `tokens.tsv` excludes a space.
         if negated {
             return ' ';
         }
