@@ -47,8 +47,8 @@ impl ShellParser<'_> {
                 self.expect("}", start);
                 Some(ShellCommand::Group { body, is_subshell: false })
             }
-            "if" => Some(self.condition(start)),
-            "for" | "select" => Some(self.each(start)),
+            "if" => Some(self.if_command(start)),
+            "for" | "select" => Some(self.for_loop(start)),
             "while" | "until" => {
                 let head = self.block(&["do"]);
                 Some(ShellCommand::While { head, body: self.body(start) })
@@ -103,10 +103,15 @@ impl ShellParser<'_> {
         Some(ShellCommand::Function { name, body: Rc::new(vec![body?]) })
     }
 
-    fn condition(&mut self, start: usize) -> ShellCommand {
+    /// Parses `…; then …; elif …; else …; fi` after the keyword `if`, which is at the offset `start`.
+    ///
+    /// Each arm has the commands of a condition, and those that it guards. A missing keyword is recorded as a syntax
+    /// error at `start`, and parsing goes on.
+    fn if_command(&mut self, start: usize) -> ShellCommand {
         let mut arms = Vec::new();
         let mut otherwise = Vec::new();
         loop {
+            // Stopping at `fi` keeps a missing `then` from swallowing the rest of the script.
             let head = self.block(&["then", "fi"]);
             self.expect("then", start);
             arms.push((head, self.block(&["elif", "else", "fi"])));
@@ -135,14 +140,17 @@ impl ShellParser<'_> {
         body
     }
 
-    fn each(&mut self, start: usize) -> ShellCommand {
+    /// Parses `NAME in WORDS; do …; done` after the keyword `for` or `select`, which is at the offset `start`.
+    fn for_loop(&mut self, start: usize) -> ShellCommand {
         self.skip_spaces();
+        // `for ((i = 0; i < 3; i++))` has a condition instead of words, like a `while` loop.
         if self.rest().starts_with("((") {
             let head = self.compound().into_iter().collect();
             return ShellCommand::While { head, body: self.body(start) };
         }
 
         let name = self.word().unwrap_or_default();
+        // Without `in`, the shell loops over the arguments of the script or function.
         let mut words = vec!["\"$@\"".to_owned()];
         if self.eat_keyword("in") {
             words.clear();

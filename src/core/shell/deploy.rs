@@ -83,7 +83,9 @@ pub struct DeployArguments<'w> {
 }
 
 impl<'w> DeployArguments<'w> {
-    /// Reads the arguments. After a mistake, it continues with what the author probably meant.
+    /// Parses the words after `docker stack deploy`. After a mistake, it continues with what the author probably meant.
+    ///
+    /// For example, Docker refuses `-f stack.yml shop`, but that still tells which file and stack are meant.
     pub fn read(words: impl IntoIterator<Item = &'w str>) -> Self {
         let mut arguments = Self::default();
         let mut words = words.into_iter().peekable();
@@ -93,6 +95,7 @@ impl<'w> DeployArguments<'w> {
             } else if !word.starts_with('-') || word == "-" {
                 arguments.names.push(word);
             } else if arguments.read_option(word, &mut words).is_none() {
+                // Docker doesn't have this option. A word after it is probably its value, and not the stack's name.
                 let (name, value) =
                     word.split_once('=').map_or((word, None), |(name, it)| (name, Some(it)));
                 arguments.mistakes.push(CommandRefusal::UnknownOption(name.to_owned()));
@@ -101,14 +104,16 @@ impl<'w> DeployArguments<'w> {
             }
         }
 
-        // The only name is that of the stack, even if it looks like a file.
+        // In `-c a.yml b.yml shop`, `b.yml` is a file without its `-c`. A single name is that of the stack, though,
+        // even if it looks like a file.
         if arguments.names.len() > 1 {
             arguments.stray_files = arguments.names.extract_if(.., |it| is_yaml(it)).collect();
         }
         arguments
     }
 
-    /// Reads a long option, or a group of short ones. Returns `None` if Docker does not have it.
+    /// Records a long option of `docker stack deploy`, or a group of short ones such as `-qc`. Its value can be the
+    /// next word in `rest`. Returns `None` if Docker does not have the option.
     fn read_option(
         &mut self,
         word: &'w str,
@@ -123,13 +128,18 @@ impl<'w> DeployArguments<'w> {
             return Some(());
         }
 
+        // The option is a switch, whose value needs an `=`. In `--detach false`, Docker takes `false` for a stack name.
+        // That is a mistake, but the intended value is still recorded.
         let separate = rest.next_if(|it| attached.is_none() && matches!(*it, "true" | "false"));
         self.mistakes.extend(separate.map(|_| CommandRefusal::SeparateValue(name)));
         self.options.push((name, attached.or(separate).unwrap_or("true")));
         Some(())
     }
 
-    /// Returns the long name and the attached value of an option. Of a group such as `-qc`, it records all but the last.
+    /// Returns the long name and the attached value of an option, or `None` if `docker stack deploy` doesn't have it.
+    ///
+    /// Of a group of short options such as `-qc`, only the last can take a value. That one is returned, and the
+    /// switches before it are recorded as on.
     fn last_option_of(&mut self, word: &'w str) -> Option<(&'static str, Option<&'w str>)> {
         if word.starts_with("--") {
             let (written, value) =
@@ -147,6 +157,7 @@ impl<'w> DeployArguments<'w> {
             if rest.is_empty() {
                 return Some((name, None));
             }
+            // The rest of the word is a value, as in `-d=false` and `-cstack.yml`.
             if rest.starts_with('=') || WITH_VALUE.iter().any(|(it, _)| it == name) {
                 return Some((name, Some(rest.trim_prefix('='))));
             }

@@ -89,18 +89,22 @@ impl CommandLine {
         PARSED.of_list(items, || Arc::new(Self::read_items(items)))
     }
 
+    /// Parses a container's entrypoint with its command, or its health check, into the programs that it starts.
     fn read_items(items: &[&str]) -> Self {
+        // A single word is a program, and a leading dash starts an option.
         let is_script = |text: &str| {
             text.contains(' ') && !text.starts_with('-') && parse(text).error.is_none()
         };
 
         let mut reader = Reader::default();
         match items {
-            // The entrypoint of the image must be a shell.
+            // No item names a shell, as in `["-c", "migrate && serve"]`. That only works if the image's entrypoint is
+            // one.
             [script] | ["-c" | "-ec", script] if is_script(script) => {
                 reader.script(script, Position { item: items.len() - 1, ..Position::default() });
             }
             _ => {
+                // No shell reads the items, so each is one word, and nothing in it is expanded.
                 let texts = items.iter().map(|&it| it.to_owned()).enumerate();
                 let words = texts.map(|(item, text)| CommandWord { text, item, expansion: None });
                 reader.command(words.collect(), Position::default());

@@ -96,24 +96,26 @@ impl ShellParser<'_> {
         }
     }
 
-    /// Skips whitespace and command separators.
+    /// Skips whitespace and the command separators `;` and `&`.
     pub(super) fn separators(&mut self) {
         loop {
             self.skip_spaces();
             let rest = self.rest();
             if rest.starts_with('\n') {
                 self.line_break();
-            } else if self.end_of_arm().is_some()
-                || rest.starts_with("&>")
-                || !rest.starts_with([';', '&'])
-            {
-                return;
-            } else {
-                if rest.starts_with("&&") {
-                    self.refuse(self.at);
-                }
-                self.at += 1;
+                continue;
             }
+
+            // The `;;` that ends an arm of `case` and the redirection `&>` only start like separators.
+            let is_other_operator = self.end_of_arm().is_some() || rest.starts_with("&>");
+            if is_other_operator || !rest.starts_with([';', '&']) {
+                return;
+            }
+            // `&&` needs a command before it, so it is a syntax error here.
+            if rest.starts_with("&&") {
+                self.refuse(self.at);
+            }
+            self.at += 1;
         }
     }
 
@@ -274,6 +276,7 @@ impl ShellParser<'_> {
         commands.push(last);
     }
 
+    /// Parses a pipeline such as `a | b`, or a single command. Returns `None` if no command starts here.
     fn pipe(&mut self) -> Option<ShellCommand> {
         let mut stages = vec![self.command()?];
         loop {
@@ -282,7 +285,9 @@ impl ShellParser<'_> {
             if !rest.starts_with('|') || rest.starts_with("||") {
                 break;
             }
+            // Bash's `|&` also pipes standard error.
             self.at += if rest.starts_with("|&") { 2 } else { 1 };
+            // The next stage can be on a later line.
             self.separators();
             let Some(next) = self.command() else { break };
             stages.push(next);
@@ -372,8 +377,11 @@ impl ShellParser<'_> {
         }
     }
 
+    /// Parses the words and redirections of a simple command, such as `TAG=1 make > log`. If there are none, it records
+    /// a syntax error and returns `None`.
     fn simple(&mut self) -> Option<SimpleCommand> {
         let mut command = SimpleCommand { at: self.at, ..SimpleCommand::default() };
+        // Inside `[[ … ]]`, operators such as `&&` and `<` are ordinary words.
         if self.is_at_keyword("[[") {
             command.words = self.test_words();
         }
@@ -456,12 +464,12 @@ impl ShellParser<'_> {
         }
     }
 
-    /// Parses one word, keeping its quotes.
+    /// Parses one word, keeping its quotes. Returns `None` if no word starts here.
     pub(super) fn word(&mut self) -> Option<String> {
         let start = self.at;
         self.at += quote::word(self.rest());
 
-        // An extended pattern, such as `@(a|b)`, is a part of its word.
+        // Except in an assignment, an extended pattern such as `@(a|b)` is read as a part of its word.
         let is_assignment = self.text[start..self.at].contains('=');
         while !is_assignment
             && self.rest().starts_with('(')
@@ -472,10 +480,15 @@ impl ShellParser<'_> {
         }
 
         let word = &self.text[start..self.at];
-        // The `)` after a pattern of `case` seems to end a substitution.
+        // In `$(case $x in a) …)`, the `)` after the pattern is mistaken for the end of the substitution. `is_lost`
+        // suppresses the false syntax errors that would follow.
         self.is_lost |= word.contains(' ')
             && word.split_once("$(").is_some_and(|(_, inner)| inner.contains("case "));
-        if self.rest().is_empty() && quote::word(&format!("{word}\n ")) > word.len() + 1 {
+        // An unclosed quote or bracket runs to the end of the script, and would swallow more text too. That is a syntax
+        // error. A final backslash is not, and only takes the line break.
+        let is_unclosed =
+            self.rest().is_empty() && quote::word(&format!("{word}\n ")) > word.len() + 1;
+        if is_unclosed {
             self.refuse(start);
         }
         (!word.is_empty()).then(|| word.to_owned())

@@ -6,19 +6,23 @@ const DEPTH: usize = 30;
 /// The most bytes that are searched for the end of a here-document inside `$(…)`.
 const MAX_HERE_DOCUMENT: usize = 8192;
 
-/// Returns the length in bytes of the word at the start of `text`, or 0 if `text` does not start
+/// Returns the length in bytes of the shell word at the start of `text`, or 0 if `text` does not start
 /// with one.
 pub fn word(text: &str) -> usize {
     let bytes = text.as_bytes();
     let mut at = 0;
     while at < bytes.len() {
         at = match bytes[at] {
+            // An array, as in `files=(a b)`, belongs to its word.
             b'(' if at > 0 && bytes[at - 1] == b'=' => at + 1 + bracket(&text[at + 1..]),
+            // So does a process substitution, such as `<(sort a)`.
             b'<' | b'>' if bytes.get(at + 1) == Some(&b'(') => at + 2 + bracket(&text[at + 2..]),
             b' ' | b'\t' | b'\n' | b'\r' | b';' | b'&' | b'|' | b')' | b'(' | b'<' | b'>' => {
                 return at;
             }
+            // Unlike plain single quotes, `$'…'` can contain an escaped quote.
             b'$' if bytes.get(at + 1) == Some(&b'\'') => at + escaped_string(&bytes[at..]),
+            // Spaces and operators don't end the word inside an escape, a quoted string or a substitution.
             it if is_special(it) => at + step(&text[at..]),
             _ => at + 1,
         };
@@ -119,10 +123,12 @@ fn escaped_string(text: &[u8]) -> usize {
     text.len().min(at + 1)
 }
 
-/// Returns the offset of the last byte of the here-document that `text` starts with, as in `<<END`.
+/// Returns the offset of the last byte of the here-document that `text` starts with, as in `<<END`. Returns `None` if
+/// there is none, or if its `END` line is not within [`MAX_HERE_DOCUMENT`] bytes.
 fn here_document(text: &[u8]) -> Option<usize> {
     let text = &text[..text.len().min(MAX_HERE_DOCUMENT)];
     let after = text.strip_prefix(b"<<")?;
+    // A dash, spaces or quoting can precede the name, as in `<<- 'END'` and `<<\END`.
     let name = &after[after.iter().position(|it| !b"- '\"\\".contains(it))?..];
     let name = &name[..name.iter().position(|it| !it.is_ascii_alphanumeric() && *it != b'_')?];
     if name.is_empty() {

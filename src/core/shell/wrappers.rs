@@ -148,21 +148,29 @@ struct Arguments<'a> {
 }
 
 impl<'a> Arguments<'a> {
+    /// Reads a wrapper's own arguments from the `words` after its name, up to the command that it starts.
+    ///
+    /// In `timeout -s KILL 300 docker ps`, these are the option `s` with its value, and the operand `300`. The
+    /// resulting `count` of words is 3.
     fn read(syntax: &'static Syntax, words: &'a [impl AsRef<str>]) -> Self {
         let mut own = Self { syntax, options: Vec::new(), count: 0 };
         let mut operands = syntax.operands;
 
         while let Some(word) = words.get(own.count).map(AsRef::as_ref) {
             if word == "--" {
+                // No more options follow, but the remaining operands still precede the command.
                 own.count += 1 + operands;
                 break;
             } else if let Some(option) = word.strip_prefix("--") {
                 own.add_option(option);
             } else if word == "-" {
+                // A lone dash is an option of `su` and `env`.
                 own.add_option(word);
             } else if let Some(letters) = word.strip_prefix(['-', '+']) {
+                // A shell also has options with a plus, as in `bash +x`.
                 own.add_letters(letters);
             } else if operands > 0 && !own.has_script() {
+                // This is an operand, such as the user of `su`. After `-c`, the word would be the script instead.
                 operands -= 1;
             } else {
                 break;

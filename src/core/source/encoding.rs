@@ -39,9 +39,10 @@ pub enum FileKind {
 impl FileKind {
     /// Decodes a file as UTF-8, or as UTF-16 if it starts with a byte order mark and its kind allows that.
     ///
-    /// For most kinds, a NUL is an error. UTF-16 without a mark can be valid UTF-8, and masks can't find a secret between
-    /// its NULs.
+    /// For most kinds, a NUL is an error. UTF-16 without a mark can be valid UTF-8, but a secret with NULs between its
+    /// letters would not be recognized, and so not be masked in output.
     pub fn decode(self, bytes: &[u8]) -> Result<String, NotText> {
+        // Docker accepts only UTF-8 in a service's `env_file`. `UTF_8.decode` would switch to UTF-16 at its mark.
         let (text, had_errors) = if self == Self::ServiceEnv {
             UTF_8.decode_with_bom_removal(bytes)
         } else {
@@ -49,8 +50,10 @@ impl FileKind {
             (text, had_errors)
         };
 
+        // Docker accepts NULs in an `env_file`, and Traefik leaves them to its parser.
         let rejects_nul = matches!(self, Self::Stack | Self::Own | Self::Other);
         let first_nul = rejects_nul.then(|| text.find('\0')).flatten();
+        // An `Other` file, such as a script, still works with a comment in Windows-1252.
         let is_invalid = had_errors && self != Self::Other;
         let first_invalid = is_invalid.then(|| text.find(char::REPLACEMENT_CHARACTER)).flatten();
         match first_nul.into_iter().chain(first_invalid).min() {

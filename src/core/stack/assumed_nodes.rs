@@ -12,17 +12,19 @@ use crate::value::file_system::network_file_system;
 /// The most nodes that are assumed for one service.
 const MAX_NODES: u64 = 100;
 
-/// Like [`shows_second_node`] for the text of a stack file, which need not be parsed. `max_replicas_per_node`
-/// is compared with the `replicas` that precede it.
+/// Whether the text of a stack file shows that its swarm has a second node, as `node.role == worker` or an NFS volume
+/// does. Unlike [`shows_second_node`], this only scans the lines, so the file need not be parsed.
 pub fn text_shows_second_node(text: &str) -> bool {
     let mut replicas = None;
     for line in text.lines().map(str::trim) {
+        // The `replicas` seen so far belong to another service.
         if line == "deploy:" {
             replicas = None;
         }
         let number = |key: &str| line.strip_prefix(key)?.trim().parse::<u64>().ok();
         replicas = number("replicas:").or(replicas);
 
+        // A limit below the preceding `replicas` spreads them over several nodes. A limit of 0 means none.
         let needs_more_nodes =
             number("max_replicas_per_node:").is_some_and(|most| most > 0 && Some(most) < replicas);
         if needs_more_nodes || line_shows_second_node(line) {
@@ -165,18 +167,24 @@ impl Node {
         })
     }
 
-    /// Returns the node with the values that the constraints ask for, unless it cannot meet them.
+    /// Returns a copy of this assumed node that meets the placement constraints, or `None` if it can't.
+    ///
+    /// The node takes on the properties that are still open. For `node.labels.zone == a`, it gets that label, unless it
+    /// already has another `zone`.
     fn meeting(&self, constraints: &[&Constraint]) -> Option<Self> {
         let mut node = self.clone();
 
+        // The role is fixed, so only the final check considers it.
         for constraint in constraints.iter().filter(|it| it.key != Key::Role) {
             let pair = (constraint.key.clone(), constraint.value.text.clone());
             if constraint.operator == Operator::NotEqual {
+                // A later service must not give the node this value.
                 node.excluded.push(pair);
                 continue;
             }
 
             let is_free = node.value(&constraint.key).is_none() && !node.excluded.contains(&pair);
+            // Numbered labels such as `db-1` and `db-2` are rivals: they are usually meant for different nodes.
             if is_free && !self.has_rival_label(&constraint.key, constraints) {
                 node.values.push(pair);
             }
@@ -236,9 +244,11 @@ impl AssumedNodes {
         self.add_with(service, role.as_ref());
     }
 
-    /// Like [`Self::add`], with an `extra` constraint besides those of the service.
+    /// Makes the assumed nodes able to run a service, with an `extra` placement constraint besides its own. Existing
+    /// nodes get the labels and names that it asks for, and nodes are added only if that is not enough.
     fn add_with(&mut self, service: &Service, extra: Option<&Constraint>) {
         let constraints: Vec<_> = known_constraints(service).chain(extra).collect();
+        // Only one node can meet a constraint such as `node.hostname == db1`.
         let names_node = constraints.iter().copied().any(names_one_node);
         let wanted = if names_node { 1 } else { self.nodes_needed(service) };
 
@@ -248,7 +258,7 @@ impl AssumedNodes {
         }
 
         if let Some(named) = self.nodes.iter_mut().find(|node| has_identity(node, &constraints)) {
-            // Only the role can be in the way, and a worker can be promoted.
+            // The named node exists but doesn't fit, and no second one can have its name. It may fit as a manager.
             let manager = Node { is_manager: true, ..named.clone() };
             if let Some(promoted) = manager.meeting(&constraints) {
                 *named = promoted;
@@ -276,7 +286,8 @@ impl AssumedNodes {
         needed.clamp(1, MAX_NODES)
     }
 
-    /// Makes up to `wanted` of the existing nodes meet the constraints. Returns how many are still missing.
+    /// Gives up to `wanted` of the assumed nodes the labels and names that the placement constraints ask for. Returns
+    /// how many suitable nodes are still missing.
     fn adapt_nodes(&mut self, constraints: &[&Constraint], wanted: u64) -> u64 {
         // Nodes that fit already come first, and then workers.
         let mut order: Vec<usize> = (0..self.nodes.len()).collect();
@@ -286,6 +297,7 @@ impl AssumedNodes {
         let mut missing = wanted;
         for at in order {
             let mut nodes = self.nodes.iter().enumerate();
+            // If another node already has the name in `node.hostname == db1`, this one must not get it too.
             let names_other_node = names_node
                 && nodes.any(|(other, node)| other != at && has_identity(node, constraints));
             if missing > 0
@@ -300,21 +312,30 @@ impl AssumedNodes {
     }
 
     /// Lets a host that a constraint names take the place of the first manager, if all `services` still fit.
+    ///
+    /// The assumed nodes start with an invented manager. If `node.hostname == db1` has added a node, that one may well
+    /// be the manager, so the swarm can do with one node fewer.
     pub fn prefer_named_manager(&mut self, services: &[&Service]) {
         let Some((manager, others)) = self.nodes.split_first() else { return };
+        // The manager is a real host already.
         if manager.is_named() {
             return;
         }
 
         let mut hosts: Vec<_> = others.iter().enumerate().filter(|(_, it)| it.is_named()).collect();
+        // Hosts that are managers anyway come first.
         hosts.sort_by_key(|(_, it)| !it.is_manager);
         let smaller = hosts.into_iter().find_map(|(at, host)| {
             let mut smaller = Self { nodes: others.to_vec(), ..*self };
+            // The host inherits the manager's labels, which fails if they conflict with its own.
             smaller.nodes[at] = host.in_place_of(manager)?;
-            let room = |swarm: &Self, it: &Service| {
-                self.nodes_needed(it).min(swarm.eligible(it).len() as u64)
+            // No service may lose a node that it needs.
+            let usable_nodes = |swarm: &Self, service: &Service| {
+                self.nodes_needed(service).min(swarm.eligible(service).len() as u64)
             };
-            services.iter().all(|it| room(&smaller, it) >= room(self, it)).then_some(smaller)
+            let all_fit =
+                services.iter().all(|it| usable_nodes(&smaller, it) >= usable_nodes(self, it));
+            all_fit.then_some(smaller)
         });
         if let Some(smaller) = smaller {
             *self = smaller;

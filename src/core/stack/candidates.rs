@@ -67,7 +67,9 @@ pub struct Candidates {
 }
 
 impl Candidates {
-    /// Returns a file that has something which the stack lacks, if there is other evidence that the two are merged.
+    /// Returns a file of the repository that has a declaration or an image which the stack lacks, if there is other
+    /// evidence that a deploy merges the two. The declaration alone proves nothing, because most stacks of a
+    /// swarm declare the same proxy network.
     pub(super) fn supplier(&self, stack: &Stack, disk: &dyn Files) -> Option<&str> {
         let lacking = missing_pieces(stack);
         if lacking.is_empty() {
@@ -79,21 +81,31 @@ impl Candidates {
         let incomplete: Vec<_> = outlines.iter().filter(|it| !it.undeclared.is_empty()).collect();
         let without_image = lacking.iter().filter(|(section, _)| *section == "services").count();
         let is_merged = |other: &&FileOutline| {
-            // The overrides of a file say nothing about the stacks beside it.
+            // A file without services can't be a stack of its own.
+            let has_only_declarations = other.services.is_empty();
+            // One image may just be forgotten, but not several.
+            let lacks_several_images = without_image >= MIN_WITHOUT_IMAGE;
+            // The file names suggest it, as with `stack.yml` and `stack.prod.yml`.
+            let is_alone = self.all.deployed_alone.contains(&other.path);
+            let has_partner_name =
+                || own.iter().any(|it| it.is_named_as_partner_of(other, is_alone));
+            // If many files rely on its declarations, a tool merges them. Its own overrides don't count, because they
+            // say nothing about the stacks beside it.
             let fragments = incomplete
                 .iter()
                 .filter(|it| !it.undeclared.is_disjoint(&other.declared) && !it.overrides(other));
-            let is_alone = self.all.deployed_alone.contains(&other.path);
-            other.services.is_empty()
-                || without_image >= MIN_WITHOUT_IMAGE
-                || own.iter().any(|it| it.is_named_as_partner_of(other, is_alone))
+            has_only_declarations
+                || lacks_several_images
+                || has_partner_name()
                 || fragments.count() >= MIN_FRAGMENTS
         };
         let mut suppliers = outlines.iter().filter(|it| !it.declared.is_disjoint(&lacking));
         suppliers.find(is_merged).map(|it| it.path.as_str())
     }
 
-    /// Whether the stack lacks something, and other files have gained all of it since the `earlier` state of the `disk`.
+    /// Whether the stack lacks declarations or images, and other stack files have gained all of them since the
+    /// `earlier` state of the `disk`. The change has then moved them, for example a network from `stack.yml` to
+    /// `networks.yml`.
     pub fn have_gained_missing_pieces(
         &self,
         stack: &Stack,
@@ -103,6 +115,7 @@ impl Candidates {
         let has_moved = |piece: &Piece| {
             let mut suppliers =
                 self.all.outlines(disk).iter().filter(|it| it.declared.contains(piece));
+            // A file that had it all along is no sign of a move.
             suppliers.any(|it| {
                 !FileOutline::read(&self.all.root, &it.path, earlier).declared.contains(piece)
             })
@@ -138,6 +151,8 @@ struct FileOutline {
 }
 
 impl FileOutline {
+    /// Lists what the stack file at `path` declares, and which networks, volumes, secrets and configs it uses without
+    /// declaring them. A file that can't be read as text has an empty outline.
     fn read(root: &Path, path: &str, disk: &dyn Files) -> Self {
         let text = source::FileKind::Other
             .decode(&disk.read_hint(&root.join(path)).unwrap_or_default())
@@ -152,6 +167,7 @@ impl FileOutline {
         }
         for Entry { key, node } in entries(&document.root, "services") {
             outline.services.insert(key.text.clone());
+            // A service counts as declared only with an image. Without one, it relies on a service of another file.
             outline.declared.extend(node.get("image").map(|_| ("services", key.text.clone())));
             let used = OBJECT_SECTIONS.into_iter().flat_map(|section| {
                 used_keys(node, section).map(move |it| (section, it.to_owned()))
@@ -171,32 +187,46 @@ impl FileOutline {
         images.any(|it| !self.declared.contains(&it) && base.declared.contains(&it))
     }
 
-    /// Whether the names of two files suggest a base and its override, as `stack.yml` and `stack.prod.yml` do, or two
-    /// fragments of one stack. A name such as `core.yml` suggests nothing if `other` is deployed alone.
+    /// Whether the paths of two stack files suggest that a deploy merges them: as a base and its override, such as
+    /// `stack.yml` and `stack.prod.yml`, or as two fragments of one stack.
     fn is_named_as_partner_of(&self, other: &Self, is_other_alone: bool) -> bool {
         const OF_BASE: [&str; 4] = ["base", "common", "core", "shared"];
         const OF_FRAGMENTS: [&str; 4] = ["fragments", "includes", "partials", "parts"];
 
         let [own_folder, other_folder] =
             [self, other].map(|it| Path::new(&it.path).parent().unwrap_or(Path::new("")));
+        // Both are under a folder such as `fragments/`.
         let mut shared_folders =
             own_folder.iter().zip(other_folder).take_while(|(own, other)| own == other);
         if shared_folders.any(|(folder, _)| OF_FRAGMENTS.iter().any(|it| folder == *it)) {
             return true;
         }
+        // Otherwise, names only count if `other` is in the same folder, or in one above it.
         if !own_folder.starts_with(other_folder) {
             return false;
         }
 
+        // These are the words of each file name, without generic ones such as `stack` and `yml`.
         let [own_words, other_words] = [self, other].map(Self::distinctive_words);
+        if own_words.union(&other_words).any(|it| *it == "override") {
+            return true;
+        }
+        // A file such as `networks.yml` holds declarations for other files.
+        if OBJECT_SECTIONS.iter().any(|it| other_words.contains(it)) {
+            return true;
+        }
+
         let is_base = |words: &BTreeSet<&str>| OF_BASE.iter().any(|it| words.contains(it));
         // A neighbor that is complete needs no base, unless it changes the services of that base.
         let may_need_base = !other.undeclared.is_empty()
             || !other.has_all_images()
             || !self.services.is_disjoint(&other.services);
-        let has_base_word = (!is_other_alone
-            && (is_base(&other_words) || (is_base(&own_words) && may_need_base)))
-            || own_words.union(&other_words).any(|it| *it == "override");
+        let has_base_word = is_base(&other_words) || (is_base(&own_words) && may_need_base);
+        // A name such as `core.yml` suggests nothing if a command deploys `other` by itself.
+        if has_base_word && !is_other_alone {
+            return true;
+        }
+
         let extends_other = if own_words == other_words {
             // If `docker-stack.yml` has its own images, it is an alternative to `docker-compose.yml`, not an override.
             self.overrides(other)
@@ -204,9 +234,9 @@ impl FileOutline {
             // `stack.wiki.yml` extends `stack.yml` only if the two files have a service in common.
             other_words.is_subset(&own_words) && !self.services.is_disjoint(&other.services)
         };
+        // For example, this file is `stack.yml`, and supplies an image that `stack.prod.yml` leaves out.
         let is_extended = own_words.is_subset(&other_words) && other.overrides(self);
-        let is_named_for_objects = OBJECT_SECTIONS.iter().any(|it| other_words.contains(it));
-        has_base_word || is_named_for_objects || extends_other || is_extended
+        extends_other || is_extended
     }
 
     /// Returns the words of its name that not every stack file could have.
@@ -243,7 +273,8 @@ impl Stack {
     }
 }
 
-/// Returns the section and name of each undeclared object, and of each service without an image.
+/// Returns what a stack lacks, as pairs of a top-level section and a name: each network, volume, secret and config that
+/// is used but not declared, and under `services`, each service without an image.
 fn undeclared(stack: &Stack) -> Vec<(&'static str, &str)> {
     fn names<'s, T>(
         section: &'static str,
@@ -253,6 +284,7 @@ fn undeclared(stack: &Stack) -> Vec<(&'static str, &str)> {
     }
 
     let declared: rustc_hash::FxHashSet<_> = names("networks", &stack.networks)
+        // Docker creates this network without a declaration.
         .chain([("networks", "default")])
         .chain(names("volumes", &stack.volumes))
         .chain(names("secrets", &stack.secrets))
@@ -261,6 +293,8 @@ fn undeclared(stack: &Stack) -> Vec<(&'static str, &str)> {
 
     let mut lacking = Vec::new();
     for service in &stack.services {
+        // A name with an unset variable might be that of any declared object. `declared` has no services, so one that
+        // `needs` lists for its missing image is always lacking.
         let known = needs(service).filter(|(_, name)| !name.place.is_unset());
         let needed = known.map(|(section, name)| (section, name.value.as_str()));
         lacking.extend(needed.filter(|it| !declared.contains(it)));

@@ -12,12 +12,14 @@ use crate::yaml::{Node, Value};
 /// Returns the value of a variable.
 type Lookup<'a> = &'a dyn Fn(&str) -> Option<String>;
 
-/// Returns the pieces of all values in the files of a `stack`, given only the `tracked` variables and the defaults.
+/// Returns the words in all values of a stack's files. A report may show these, because the repository has them anyway.
 ///
-/// `${LEVEL:-notice}` proves `notice`, unless `LEVEL` is tracked. The value of a variable that sounds secret proves nothing.
+/// For example, `--url=https://example.org` has the words `--url`, `https` and `example.org`. Variables get only the
+/// values that Git has, which are in `tracked`, or their defaults. So `${LEVEL:-notice}` gives `notice`, unless `LEVEL`
+/// is tracked. The tracked value of a variable that sounds secret is left out.
 pub fn committed_pieces(stack: &Stack, tracked: &Environment) -> FxHashSet<String> {
     let tracked_value = |name: &str| tracked.get(name).filter(|_| !is_secret_name(name)).cloned();
-    // A report shows a variable whose value it doesn't have, or must not print.
+    // A report shows `${NAME}` for a value that it doesn't have, or must not print, so those forms are public too.
     let value_or_reference =
         |name: &str| tracked_value(name).or_else(|| Some(format!("${{{name}}}")));
     let reference = |name: &str| Some(format!("${{{name}}}"));

@@ -34,7 +34,10 @@ impl CommittedValue {
         Self { name: None, known: vec![text], variables: Vec::new() }
     }
 
-    /// Returns the value of an `entry` of `environment`, if it has variables. `tracked` are those that Git has.
+    /// Splits the value of an `entry` of `environment` into its variables and the `known` text around them. Returns
+    /// `None` if it has no variables. `tracked` has the values of the variables that are committed to Git.
+    ///
+    /// For example, `redis://:${PASSWORD}@cache` has the known texts `redis://:` and `@cache`.
     pub fn with_variables(
         entry: &Variable,
         sources: &Sources,
@@ -42,18 +45,21 @@ impl CommittedValue {
     ) -> Option<Self> {
         let name = &entry.name.value;
         let written = written_string(entry.place.span, sources).filter(|it| it.contains('$'))?;
+        // The span of a list item, `- NAME=value`, includes the name. That of a mapping's value doesn't.
         let is_list_item = entry.place.span.contains(entry.name.span());
         let text = if is_list_item { written.split_once('=')?.1 } else { &written };
 
         let mut known = Vec::new();
         let mut variables = Vec::new();
         let mut copied = 0;
+        // Only the positions and defaults of the variables are needed, so none is given a value.
         for used in substitute(text, &|_| None).uses {
             known.push(text.get(copied..used.range.start)?.replace("$$", "$"));
             copied = used.range.end;
 
             let has_default =
                 matches!(used.operator, Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset));
+            // A report may show a committed value or a default, unless the variable's name suggests a secret.
             let value = tracked.get(&used.name).cloned().or(has_default.then_some(used.argument));
             let sounds_secret = is_secret_name(&used.written) || may_name_password(&used.written);
             let public_value = value.filter(|_| !sounds_secret);
@@ -75,9 +81,13 @@ impl CommittedValue {
         Some(text)
     }
 
-    /// Returns the byte range that each variable has in a `running` value, or `None` if that has other text around them.
+    /// Matches this committed value against the one that is `running` in the swarm, and returns the byte range that
+    /// each variable has there. Returns `None` if the `known` text around the variables differs.
+    ///
+    /// For example, `redis://:${PASSWORD}@cache` matches `redis://:hunter2@cache`, with the range of `hunter2`.
     pub fn ranges_in(&self, running: &str) -> Option<Vec<Range<usize>>> {
         let [first, middle @ .., last] = &self.known[..] else {
+            // A value without variables is a single text.
             return (self.known[0] == running).then(Vec::new);
         };
         running.strip_circumfix(first.as_str(), last.as_str())?;

@@ -14,9 +14,10 @@ pub fn structure_violations(root: &Node) -> impl Iterator<Item = Violation> + us
     violations(root, &TOP)
 }
 
-/// Returns the slip that causes a value of the wrong type, such as `replicas 2` as the only line under `deploy`.
-/// `text` is that of the violation's file.
+/// Returns the typing slip, such as a missing colon or dash, that gave a value the wrong type. For example,
+/// `replicas 2` as the only line under `deploy` is a string, and not a mapping. `text` is that of the violation's file.
 pub fn slip_behind(violation: &Violation, text: &str) -> Option<TypingSlip> {
+    // A slip leaves a string as in `replicas 2`, a number as in `-80`, or a mapping if a list item lacks its dash.
     let ViolationKind::WrongType {
         found: Type::Text | Type::Number | Type::Integer | Type::Mapping,
         ..
@@ -24,14 +25,15 @@ pub fn slip_behind(violation: &Violation, text: &str) -> Option<TypingSlip> {
     else {
         return None;
     };
+    // Look up the forms that the schema allows for this value. There, `*` stands for any item of a list.
     let steps = violation.path.iter().map(|step| match step {
         Segment::Key(key) => key.as_str(),
         Segment::Index(_) => "*",
     });
     let alternatives = shapes(&steps.collect::<Vec<_>>(), NEWEST);
 
-    // `environment` can be a mapping or a list, and the value only has to be one of them. If it has the type of one, a
-    // fault within it says more than the wrong type for the other.
+    // This returns the faults that remain after a repair is tried. `environment` can be a mapping or a list, so the
+    // form that fits best counts: preferably one whose type the value has, and then the one with the fewest faults.
     let schema = |value: &Node| {
         let faults = alternatives.iter().map(|shape| faults_in(value, shape));
         faults.min_by_key(|it| (it.contains(&value.span()), it.len())).unwrap_or_default()

@@ -153,9 +153,13 @@ impl<'a> Walk<'a> {
         points
     }
 
-    /// Checks that the file's version allows each key of a mapping, and returns the score.
+    /// Records each key of a mapping that the file's version, `3.minor`, doesn't allow.
+    ///
+    /// Returns the score that Docker's validator gives these keys, which decides whose errors it prints if the schema
+    /// has several alternatives.
     fn allowed_keys(&mut self, map: &Map, record: &'static Record) -> i64 {
         let mut points = 0;
+        // Keys that are no strings, and forbidden keys such as `extends`, have their own checks and messages.
         for entry in map.entries.iter().filter(|it| it.key.is_text) {
             let key = &entry.key;
             let doc = record.key(&key.text);
@@ -163,9 +167,12 @@ impl<'a> Walk<'a> {
                 continue;
             }
 
+            let is_unknown_in_version = doc.is_none_or(|it| it.since > self.minor);
+            let accepts_any_key = record.is_open(self.minor);
             if record.is_extension(&key.text, self.minor) {
+                // An `x-` key scores a point for its name, and those of a valid value.
                 points += 1 + own_points(&entry.node);
-            } else if doc.is_none_or(|it| it.since > self.minor) && !record.is_open(self.minor) {
+            } else if is_unknown_in_version && !accepts_any_key {
                 let needs = doc.map(|it| it.since);
                 let kind = ViolationKind::UnknownKey { key: key.text.clone(), record, needs };
                 points += self.refused(key, kind);
@@ -208,7 +215,11 @@ impl<'a> Walk<'a> {
         items.map(|(index, item)| self.inside(Step::Index(index), item, shape)).sum()
     }
 
+    /// Records each item of a list that repeats an earlier one, with Docker's message.
+    ///
+    /// Returns the score that Docker's validator gives the list for that: 0, or a negative number if it has duplicates.
     fn unique(&mut self, items: &'a [Node]) -> i64 {
+        // A single item has no duplicate, so it need not be serialized for the comparison.
         if items.len() < 2 {
             return 0;
         }
@@ -310,6 +321,9 @@ impl<'a> Walk<'a> {
         }
     }
 
+    /// Records a schema violation at the current path. `text` is Docker's message for it, without the path.
+    ///
+    /// Returns [`MISTAKE`], the negative score that Docker's validator gives any violation, for the caller to add up.
     fn note(&mut self, place: ValueLocation, text: &str, kind: ViolationKind) -> i64 {
         let path = self.path.iter().map(|it| match it {
             Step::Key(key) => Segment::Key((*key).to_owned()),
@@ -321,6 +335,7 @@ impl<'a> Walk<'a> {
             place,
             path: path.collect(),
             docker: self.message(text),
+            // Docker prints only one violation, and chooses it by these two fields.
             depth: self.depth(),
             is_type: matches!(kind, ViolationKind::WrongType { .. }),
             kind,

@@ -11,7 +11,9 @@ use crate::value::{constraint, size};
 use crate::yaml::{Node, Value};
 
 impl StackDecoder<'_> {
-    /// Returns `None` for null, which Docker treats as absent.
+    /// Decodes the `deploy` section of a service. Returns `None` for null, which Docker treats as absent.
+    ///
+    /// Where a call has two names, the first is the key in the file, and the second is the field in Docker's errors.
     pub(super) fn deploy(&mut self, node: &Node) -> Option<Deploy> {
         let of = &FieldsToDecode::of(node, "Deploy")?;
         Some(Deploy {
@@ -28,6 +30,9 @@ impl StackDecoder<'_> {
         })
     }
 
+    /// Decodes `update_config` or `rollback_config`, as `key` says, from the fields of `deploy`.
+    ///
+    /// Where a call has two names, the first is the key in the file, and the second is the field in Docker's errors.
     fn update_config(&mut self, of: &FieldsToDecode, key: &str) -> Option<UpdateConfig> {
         let node = of.get(key)?;
         let of = &FieldsToDecode::of(node, of.path(key))?;
@@ -67,7 +72,8 @@ impl StackDecoder<'_> {
         })
     }
 
-    /// Decodes a size such as `512M` into bytes.
+    /// Decodes a size such as `512M` into bytes, and reports an invalid one. `key` is the key in the file, and `field`
+    /// is its name in Docker's errors.
     pub(super) fn size(
         &mut self,
         of: &FieldsToDecode,
@@ -75,6 +81,7 @@ impl StackDecoder<'_> {
         field: &str,
     ) -> Option<Spanned<i64>> {
         let text = self.text(of, key, field)?;
+        // Only the deploy knows a size such as `${MEMORY}`. 1 GiB stands in for it, and its place marks it as unknown.
         if self.is_unknown(text.place) {
             return Some(Spanned::new(1 << 30, text.place));
         }
@@ -88,6 +95,10 @@ impl StackDecoder<'_> {
         }
     }
 
+    /// Decodes the `generic_resources` of a reservation, such as `[{discrete_resource_spec: {kind: gpu, value: 2}}]`.
+    /// An item without that spec is kept as an empty resource.
+    ///
+    /// `path` and `Kind` are the names of the fields in Docker's errors.
     fn generic_resources(&mut self, of: &FieldsToDecode) -> Vec<GenericResource> {
         let Some(items) = of.get("generic_resources").and_then(Node::as_list) else {
             return Vec::new();

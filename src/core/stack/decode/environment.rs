@@ -141,14 +141,17 @@ impl StackDecoder<'_> {
         variables
     }
 
-    /// Makes the parts of values unknown that a step of the deploy fills in.
+    /// Marks the values of an env file as unknown if a step of the deploy fills them in, as Ansible does with
+    /// `REGION={{ region }}`. Each placeholder becomes a `${NAME}` that only the deploy can resolve.
     fn mark_placeholders(&mut self, variables: &mut [Variable], template: &EnvTemplate) {
         let mut alternatives: HashMap<String, String> = HashMap::new();
         for Variable { name, value, .. } in variables {
+            // If no step is known to fill in the value, it is checked as it is written.
             let filled = template.values.get(&name.value).filter(|it| it.is_filled());
             let (Some(filled), Some(value)) = (filled, value) else { continue };
             if !filled.conditions.is_empty() {
-                // Any branch of `{% if %}` can set the variable, so an edit of an earlier one must show too.
+                // Any branch of `{% if %}` can set the variable, but only its last value is kept. Join the values
+                // with `|`, so that an edit of an earlier branch also shows as a change.
                 let all = alternatives
                     .entry(name.value.clone())
                     .and_modify(|it| it.push('|'))
@@ -156,6 +159,7 @@ impl StackDecoder<'_> {
                 all.push_str(&value.value);
                 value.value.clone_from(all);
             } else if !filled.marks.iter().any(|it| value.value.contains(it)) {
+                // This value has no placeholder, as when another line with the same name has it.
                 continue;
             }
 
@@ -168,18 +172,22 @@ impl StackDecoder<'_> {
 
     /// Reports an env file that cannot be read, unless it is expected only where the deploy runs.
     fn unreadable_env_file(&mut self, file: &Text, path: String, error: &io::Error) {
+        // The deploy may create the file, or find it on its own machine. A path with an unset variable is not the real
+        // one, so it can't show that.
         if !file.place.is_unset() && self.is_elsewhere(error, &path) {
             self.files_elsewhere.insert(path);
             return;
         }
 
         let reason = Unreadable::from(error);
-        let is_ours = reason.is_ours();
+        // This program refuses a file that is too large or not regular, but Docker would read it.
+        let docker_would_read = reason.is_ours();
+        // A file that Git ignores may exist on the machine that deploys. With `is_strict`, the deploy runs right here.
         let is_ignored =
             !self.environment.unknown().is_strict && self.disk.is_ignored(Path::new(&path));
         let fact =
             StackProblemDetails::EnvFileMissing { path: file.value.clone(), reason, is_ignored };
-        if is_ours {
+        if docker_would_read {
             self.report(fact, file.place);
         } else {
             self.refuse(fact, file.place, path);
@@ -218,7 +226,7 @@ impl StackDecoder<'_> {
     }
 
     /// Converts a line of an env file. A bare name takes its value from the shell, and is dropped
-    /// if it is not set there.
+    /// if it is not set there. `via` is the span of the `env_file` entry that names the file.
     fn env_line(&self, line: env_file::Variable, source: SourceId, via: Span) -> Option<Variable> {
         let from_shell = line.value.is_none();
         let shell = || self.environment.get(&line.name).cloned();
@@ -232,6 +240,7 @@ impl StackDecoder<'_> {
         let start = line.range.start;
         let end = line.range.end;
         let after_name = start + line.name.len();
+        // A value from the shell is not written anywhere, so it points at the whole line. Any other follows the `=`.
         let value_start = if from_shell { start } else { (after_name + 1).min(end) };
 
         Some(Variable {

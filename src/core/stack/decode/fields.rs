@@ -101,7 +101,8 @@ impl StackDecoder<'_> {
         (name, Some(part(end + 1, item.value.len())))
     }
 
-    /// Narrows `place` to the name of a `name=value` with an unset variable, if that variable is in the value.
+    /// Narrows `place` to the name of a list `item` such as `URL=${HOST}`, and marks that name as known. Otherwise, the
+    /// unset variable in the value would make the name unknown too.
     fn locate_known_name(&self, item: &Text, name_length: usize, place: &mut ValueLocation) {
         let span = item.span();
         let written = self.sources.get(span.source).text.get(span.range()).unwrap_or_default();
@@ -109,12 +110,13 @@ impl StackDecoder<'_> {
         let name_with_sign = &item.value[..=name_length];
 
         if written[quote_width..].starts_with(name_with_sign) {
+            // The source has the name literally.
             place.span = span.part(quote_width, quote_width + name_length);
             place.written = SourceMapping::verbatim(span.start() + quote_width);
         } else if item.value.contains("${")
             && let Some(sign) = written.find('=')
         {
-            // The variables of the name have values, and the stand-in is in the rest.
+            // In `${PREFIX}_URL=${HOST}`, the name's variable has a value, and only the unset `${HOST}` remains.
             place.span = span.part(quote_width, sign);
             place.written = SourceMapping::Interpolated { unset: false };
         }
@@ -163,7 +165,8 @@ impl StackDecoder<'_> {
         }
     }
 
-    /// Decodes a Go duration into nanoseconds.
+    /// Decodes a Go duration such as `1m30s` into nanoseconds, and reports an invalid one. `key` is the key in the
+    /// file, and `field` is its name in Docker's errors.
     pub(super) fn duration(
         &mut self,
         of: &FieldsToDecode,
@@ -171,6 +174,7 @@ impl StackDecoder<'_> {
         field: &str,
     ) -> Option<Spanned<i64>> {
         let text = self.text(of, key, field)?;
+        // Only the deploy knows a value such as `${DELAY}`. A minute stands in, and its place marks it as unknown.
         if self.is_unknown(text.place) {
             return Some(Spanned::new(duration::read("1m").unwrap_or_default(), text.place));
         }

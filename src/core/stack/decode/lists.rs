@@ -114,16 +114,18 @@ impl StackDecoder<'_> {
     }
 }
 
-/// Formats one entry of the mapping. Docker formats numbers with `%s`, so they appear as Go's
-/// `%!s(int=1)`.
+/// Formats one entry of an `extra_hosts` mapping as `host:address`. Docker formats numbers with `%s`, so they appear
+/// as Go's `%!s(int=1)`.
 fn host_line(host: &str, node: &Node) -> Option<String> {
     match &node.value {
         Value::Null => None,
         Value::Text(address) => {
+            // Docker removes the brackets around an IPv6 address, such as `[::1]`.
             let inner = address.strip_circumfix('[', ']');
             let address = inner.filter(|it| !it.is_empty()).unwrap_or(address);
             Some(format!("{host}:{address}"))
         }
+        // Unlike a number, Go's `time.Time` has a text form for `%s`.
         Value::Timestamp(_) => Some(format!("{host}:{}", scalar_text(node)?)),
         other => {
             let kind = crate::stack::decode::number::type_name(other);

@@ -147,7 +147,10 @@ impl StackDecoder<'_> {
         self.unknown.text(place).is_some()
     }
 
-    /// Returns the place of a piece of a string, which is known even if the rest of the string is not.
+    /// Returns the source location of a `piece` of the string at `place`. `range` is its byte range in that string.
+    ///
+    /// A location also says whether its value depends on a variable that only the deploy knows. In `${DIR}:/data`, the
+    /// whole string does, but the piece `/data` gets a location that counts as known.
     pub(super) fn piece(
         &self,
         place: ValueLocation,
@@ -156,6 +159,7 @@ impl StackDecoder<'_> {
     ) -> ValueLocation {
         let whole = match self.unknown.text(place) {
             Some(whole) if !self.unknown.names.occur_in(piece) => whole,
+            // All of the string is known, or the piece is unknown too, so it inherits that status.
             _ => return place.inner(range),
         };
 
@@ -169,6 +173,7 @@ impl StackDecoder<'_> {
                 written: SourceMapping::verbatim(span.start() + at),
                 ..place
             },
+            // The piece can't be located, as when a variable with a value supplies it, so it keeps the whole span.
             _ => ValueLocation { written: SourceMapping::Interpolated { unset: false }, ..place },
         }
     }

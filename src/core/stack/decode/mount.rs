@@ -11,6 +11,7 @@ use crate::value::{Part, mount, path};
 use crate::yaml::{Node, Value};
 
 impl StackDecoder<'_> {
+    /// Decodes a service's `volumes`, in long syntax or in short syntax such as `data:/data:ro`.
     pub(super) fn mounts(&mut self, of: &FieldsToDecode) -> Vec<Mount> {
         let items = of.get("volumes").and_then(Node::as_list).unwrap_or_default();
         let mut found = Vec::with_capacity(items.len());
@@ -18,9 +19,11 @@ impl StackDecoder<'_> {
             match &item.value {
                 Value::Map(_) => found.extend(self.long_mount(item, at)),
                 Value::Text(text) => found.extend(self.short_mount(item, text, at)),
+                // A timestamp passes the schema as a string, so `node_text` has to report it.
                 Value::Timestamp(_) => {
                     self.node_text(item, || format!("Volumes[{at}]"));
                 }
+                // The schema check has reported any other type.
                 _ => {}
             }
         }
@@ -146,7 +149,7 @@ impl StackDecoder<'_> {
                 continue;
             }
             match &mut mount.source {
-                Some(source) if !source.value.is_empty() => self.resolve(source),
+                Some(source) if !source.value.is_empty() => self.make_absolute(source),
                 _ => {
                     let place = mount.source.as_ref().map_or(mount.place, |it| it.place);
                     self.refuse(StackProblemDetails::BindWithoutSource, place, "");
@@ -155,7 +158,10 @@ impl StackDecoder<'_> {
         }
     }
 
-    fn resolve(&mut self, source: &mut Text) {
+    /// Makes the source of a bind mount absolute, as Docker does with `./data` and `~/data`. Reports a `~` that can't
+    /// be expanded because `HOME` is not set.
+    fn make_absolute(&mut self, source: &mut Text) {
+        // With an unset variable, as in `${DIR}/data`, the path may be absolute already. `./${DIR}` certainly is not.
         if source.place.is_unset() && !source.value.starts_with(['.', '~']) {
             return;
         }
@@ -167,6 +173,7 @@ impl StackDecoder<'_> {
         }
 
         if resolved.path != source.value {
+            // Record that the value differs from its source text, unless that would erase the mark of an unknown value.
             if !source.place.is_unset() {
                 source.place.written = SourceMapping::Encoded;
             }

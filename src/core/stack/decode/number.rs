@@ -17,6 +17,10 @@ impl StackDecoder<'_> {
         self.unsigned_of(of, key, field, 64)
     }
 
+    /// Decodes the number under `key` as an unsigned integer, and reports a negative one. A value of another type is
+    /// skipped.
+    ///
+    /// `field` and `bits` are only for Docker's error, which names the field and its type, such as `uint32`.
     fn unsigned_of(
         &mut self,
         of: &FieldsToDecode,
@@ -25,15 +29,17 @@ impl StackDecoder<'_> {
         bits: u8,
     ) -> Option<Spanned<u64>> {
         let node = of.get(key)?;
-        let number = match node.value {
+        let negative = match node.value {
             Value::Int(it) if it < 0 => it.to_string(),
+            // Go's `%f` prints six decimals.
             Value::Float(it) if it < 0.0 => format!("{it:.6}"),
             Value::Int(it) => return Some(Spanned::new(it as u64, node.place)),
             Value::Uint(it) => return Some(Spanned::new(it, node.place)),
             Value::Float(it) => return Some(Spanned::new(float_to_unsigned(it), node.place)),
             _ => return None,
         };
-        self.refuse(StackProblemDetails::OutOfRange { number, bits }, node.place, of.path(field));
+        let fact = StackProblemDetails::OutOfRange { number: negative, bits };
+        self.refuse(fact, node.place, of.path(field));
         None
     }
 
@@ -113,8 +119,11 @@ pub(super) fn type_name(value: &Value) -> &'static str {
     }
 }
 
-/// Formats a value as Go's `%v` does.
+/// Formats a value as Go's `%v` does, which is how Docker's messages show it.
 pub(in crate::stack) fn go_value(value: &Value) -> String {
+    /// Further items of a list or mapping are left out, which limits the length of a message.
+    const MAX_ITEMS: usize = 100;
+
     match value {
         Value::Null => "<nil>".to_owned(),
         Value::Bool(it) => it.to_string(),
@@ -124,11 +133,12 @@ pub(in crate::stack) fn go_value(value: &Value) -> String {
         Value::Timestamp(it) => it.go.clone(),
         Value::Text(it) => it.clone(),
         Value::List(items) => {
-            let items: Vec<_> = items.iter().take(100).map(|it| go_value(&it.value)).collect();
+            let items: Vec<_> =
+                items.iter().take(MAX_ITEMS).map(|it| go_value(&it.value)).collect();
             format!("[{}]", items.join(" "))
         }
         Value::Map(map) => {
-            let mut items: Vec<_> = map.entries.iter().take(100).collect();
+            let mut items: Vec<_> = map.entries.iter().take(MAX_ITEMS).collect();
             items.sort_by(|a, b| a.key.text.cmp(&b.key.text));
             let item =
                 |it: &&crate::yaml::Entry| format!("{}:{}", it.key.text, go_value(&it.node.value));

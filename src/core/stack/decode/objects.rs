@@ -204,7 +204,7 @@ impl StackDecoder<'_> {
         let Value::Map(map) = &mut spec.value else { return spec };
         for entry in &mut map.entries {
             match entry.key.text.as_str() {
-                "accessibility_requirements" => segments(&mut entry.node),
+                "accessibility_requirements" => normalize_segments(&mut entry.node),
                 "capacity_range" => self.capacity_range(&mut entry.node, volume),
                 _ => {}
             }
@@ -249,8 +249,9 @@ fn external_flag(of: &FieldsToDecode) -> Flag {
     }
 }
 
-/// Converts lists of `name=value` under `segments` to mappings.
-fn segments(requirements: &mut Node) {
+/// Converts each list under `segments` to a mapping, in the `accessibility_requirements` of a cluster volume. For
+/// example, `requisite: [{segments: [region=R1]}]` becomes `requisite: [{segments: {region: R1}}]`.
+fn normalize_segments(requirements: &mut Node) {
     let Value::Map(map) = &mut requirements.value else { return };
     for topologies in &mut map.entries {
         let Value::List(items) = &mut topologies.node.value else { continue };

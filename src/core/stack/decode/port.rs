@@ -14,6 +14,7 @@ use crate::value::port;
 use crate::yaml::{Node, Value};
 
 impl StackDecoder<'_> {
+    /// Decodes a service's `ports`, in long syntax or in short syntax such as `8080:80`.
     pub(super) fn ports(&mut self, of: &FieldsToDecode) -> Vec<Port> {
         let items = of.get("ports").and_then(Node::as_list).unwrap_or_default();
         let mut found = Vec::with_capacity(items.len());
@@ -21,11 +22,13 @@ impl StackDecoder<'_> {
             match &item.value {
                 Value::Map(_) => found.extend(self.long_port(item, at)),
                 Value::Int(_) | Value::Text(_) => self.short_port(item, &mut found),
+                // The schema takes these for numbers or strings, but Docker's decoder refuses their Go types.
                 Value::Float(_) | Value::Uint(_) | Value::Timestamp(_) => {
                     let found = type_name(&item.value).to_owned();
                     let fact = StackProblemDetails::Undecodable { found, fault: Undecodable::Port };
                     self.refuse(fact, item.place, "Ports");
                 }
+                // The schema check has reported any other type.
                 _ => {}
             }
         }
@@ -116,12 +119,15 @@ impl StackDecoder<'_> {
         Some(place.span.part(start, start + range.len()))
     }
 
-    /// Reports the address of a short port with an unknown part, if the address itself is known.
+    /// Reports that Swarm ignores the address of a short port with an unknown part, such as `127.0.0.1:${PORT}:80`.
     fn note_known_address(&mut self, text: &str, place: ValueLocation) {
+        // The number 1 stands in for each unknown part, so that the port can be parsed.
         let short = port::read_as(&placeholder::replace(text, "1"), self.environment.release());
         let Some(address) = short.ok().and_then(|it| it.ignored_address) else { return };
 
+        // If the text doesn't start with that address, a stand-in is a part of it. An IPv6 address follows a bracket.
         if text.trim_start_matches('[').starts_with(address.text.as_str()) {
+            // A finding at an unknown value is discarded, so mark the place as known.
             let place =
                 ValueLocation { written: SourceMapping::Interpolated { unset: false }, ..place };
             self.note(
