@@ -173,10 +173,12 @@ fn check_emptied_secrets(_: &Diff, deployment: &StackOnCluster, context: &mut Ru
     }
 }
 
-/// Reports each variable that the job lacks, so that its default would replace a release. Its services share a finding.
+/// Reports a variable without a value, as in `image: shop:${TAG:-latest}`, if its default would replace the image that
+/// an earlier deploy has released. The services that use one variable share a finding.
 fn check_lost_releases(_: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     let facts = context.change_facts();
     let mut by_name: IndexMap<&str, Vec<&LostImageVariable>> = IndexMap::new();
+    // If the Git history can't show that the earlier deploy had a value, `change-effect-unknown` reports the variable.
     for lost in facts.running.lost_image_variables.iter().filter(|it| it.is_certain) {
         by_name.entry(&lost.used.name).or_default().push(lost);
     }
@@ -194,6 +196,7 @@ fn check_lost_releases(_: &Diff, _: &StackOnCluster, context: &mut RuleContext) 
         let mut help = Help::from(format!(
             "set {variable} to the value that you want to deploy, even if that is the default"
         ));
+        // Unless we run with the deploy's own variables, the deploy may set one that we lack. `given` lists those.
         if !first.used.is_set && !first.is_in_deploy_job {
             help = help.or("list it under `given` in the settings if only the deploy sets it");
         }

@@ -110,16 +110,21 @@ fn connects_to_itself(call: &ServiceCall) -> bool {
         && !may_be_meant
 }
 
-/// Whether the port, the scheme or the name of the setting points to the server that a service runs.
+/// Whether a call to `localhost` is meant for the kind of server that `service` runs, whose image is `known`.
+///
+/// The port decides, as in `localhost:5432`, or else the scheme, as in `redis://localhost`. With neither, the name of
+/// the setting does, as in `REDIS_HOST=localhost`.
 fn serves(known: &RecognizedImage, service: &Service, call: &ServiceCall) -> bool {
     let product = known.product;
     let of_scheme = SCHEMES.iter().find(|(scheme, _)| call.scheme.contains(scheme));
     if let Some(port) = call.port.or(of_scheme.map(|(_, port)| *port)) {
-        let row = known.program();
-        let takes_telemetry = row.is(Telemetry) && row.protocol(port.into()).is_some();
+        let program = known.program();
+        // Nothing else uses the ports of a telemetry collector, so any of them identifies it.
+        let takes_telemetry = program.is(Telemetry) && program.protocol(port.into()).is_some();
         return takes_telemetry || product.ports.contains(&port.into());
     }
 
+    // Another scheme, such as `http`, doesn't show the kind of server. A program without known ports may be no server.
     if !call.scheme.is_empty() || product.ports.is_empty() {
         return false;
     }

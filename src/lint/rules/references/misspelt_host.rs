@@ -83,21 +83,27 @@ fn lacks_service(call: &ServiceCall) -> bool {
     is_unresolved && is_internal && is_address
 }
 
+/// Reports a host name that no service has, but that is probably meant for one, such as `databse` for `database`, or
+/// `postgres` for a service `db` with that image.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for call in context.calls_of(service).iter().filter(|it| lacks_service(it)) {
         let host = call.host.as_str();
         let others = || stack.services.iter().filter(|it| it.name.value != service.name.value);
-        let same = others().find(|it| is_other_spelling(host, it, stack));
-        let similar = || others().find(|it| is_typo(host, &it.name.value) || runs(call, it));
-        let Some(meant) = same.or_else(similar) else { continue };
+        let respelled = others().find(|it| is_other_spelling(host, it, stack));
+        let similar =
+            || others().find(|it| is_typo(host, &it.name.value) || names_its_image(call, it));
+        let Some(meant) = respelled.or_else(similar) else { continue };
 
         // A service that also calls the server by its name means another one here.
-        let is_meant = |other: &ServiceCall| {
+        let calls_meant = |other: &ServiceCall| {
             other.target().is_some_and(|it| it.service.service == meant.name.value)
         };
-        let is_image = runs(call, meant) && !context.calls_of(service).iter().any(is_meant);
-        let may_exist =
-            same.is_none() && !is_image && call.resolution == HostResolution::UnreadableLists;
+        let is_image_name =
+            names_its_image(call, meant) && !context.calls_of(service).iter().any(calls_meant);
+        // A name that is merely similar may belong to a stack that we don't see (`UnreadableLists`).
+        let may_exist = respelled.is_none()
+            && !is_image_name
+            && call.resolution == HostResolution::UnreadableLists;
 
         context
             .draft()
@@ -133,7 +139,7 @@ fn is_typo(host: &str, name: &str) -> bool {
 }
 
 /// Whether the host is the name of the server that a service runs, such as `postgres`.
-fn runs(call: &ServiceCall, service: &Service) -> bool {
+fn names_its_image(call: &ServiceCall, service: &Service) -> bool {
     recognized_image(service).is_some_and(|known| {
         let product = known.product;
         let is_named = image_basename(service) == Some(&call.host)

@@ -115,7 +115,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         .filter(|(_, wanted)| !may_exist(service, wanted))
     {
         let name = backticked_name(service);
-        if let Some((source, target)) = of_node(service, wanted) {
+        if let Some((source, target)) = bind_mount_with_node_path(service, wanted) {
             let message = format!(
                 "{} is a path on the node, which {name} does not see",
                 backticked_path(wanted)
@@ -124,7 +124,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
                 .report(written, message)
                 .related(source.span(), "the mount")
                 .help(format!("use a path in {}", backticked_path(target)));
-        } else if let Some(meant) = near_file(service, wanted) {
+        } else if let Some(meant) = similar_mounted_file(service, wanted) {
             let message = format!(
                 "{name} uses {}, but its file is {}",
                 backticked_path(wanted),
@@ -184,8 +184,8 @@ fn is_file_of_routes(path: &UnmountedPath) -> bool {
 fn is_near_miss(UnmountedPath { setting, .. }: &UnmountedPath, service: &Service) -> bool {
     let is_read = !setting.is_from_env_file && !setting.place.is_interpolated();
     is_read
-        && (of_node(service, &setting.value).is_some()
-            || near_file(service, &setting.value).is_some())
+        && (bind_mount_with_node_path(service, &setting.value).is_some()
+            || similar_mounted_file(service, &setting.value).is_some())
 }
 
 /// Returns the absolute paths in a value, an option or a script, unless a shell writes to one of its files.
@@ -198,14 +198,20 @@ fn paths(text: &str) -> impl Iterator<Item = &str> {
     words.filter(is_path).take(Limit::ServicePaths.most() + 1).filter(move |it| !is_written(it))
 }
 
-/// Returns the source and the target of the bind mount that a path is in, or next to, on the node.
-fn of_node<'a>(service: &'a Service, wanted: &str) -> Option<(&'a Text, &'a str)> {
+/// Returns the source and the target of a bind mount, if the path `wanted` in a setting names its side on the node. An
+/// example is `/srv/notes/data/notes.db` with the mount `/srv/notes/data:/var/lib/notes`.
+fn bind_mount_with_node_path<'a>(
+    service: &'a Service,
+    wanted: &str,
+) -> Option<(&'a Text, &'a str)> {
     let binds = || {
         service.volumes.iter().filter_map(|it| Some((bind_source(it)?, text(it.target.as_ref()))))
     };
     // A program that starts containers needs the paths of the node.
     let has_socket = binds().any(|(source, _)| file_extension(source) == Some("sock"));
-    if has_socket || OF_SYSTEM.iter().any(|it| path_contains(it, wanted)) {
+    // The container has its own `/etc`, `/tmp` and so on.
+    let is_system_path = OF_SYSTEM.iter().any(|it| path_contains(it, wanted));
+    if has_socket || is_system_path {
         return None;
     }
 
@@ -214,9 +220,10 @@ fn of_node<'a>(service: &'a Service, wanted: &str) -> Option<(&'a Text, &'a str)
         directory.trim_end_matches('/').matches('/').count() > 1
             && !service.volumes.iter().any(|it| path_contains(directory, text(it.target.as_ref())))
     };
-    let is_data = matches!(file_extension(wanted), Some("db" | "sqlite" | "sqlite3"));
+    // A database file also counts if it is only next to the source, as `/srv/notes/notes.db` is.
+    let is_database = matches!(file_extension(wanted), Some("db" | "sqlite" | "sqlite3"));
     let is_beside = |source: &str| {
-        is_data && directory(source) == directory(wanted) && is_specific(directory(source))
+        is_database && directory(source) == directory(wanted) && is_specific(directory(source))
     };
 
     binds()
@@ -224,24 +231,27 @@ fn of_node<'a>(service: &'a Service, wanted: &str) -> Option<(&'a Text, &'a str)
         .or_else(|| binds().find(|(source, _)| is_beside(source)))
 }
 
-/// Returns the config or the mounted file that nothing names, and whose path is nearly `wanted`.
-fn near_file(service: &Service, wanted: &str) -> Option<String> {
+/// Returns the config or the mounted file that the missing path `wanted` probably means, such as `/etc/app/config.yml`
+/// for `/etc/app/config.yaml`.
+fn similar_mounted_file(service: &Service, wanted: &str) -> Option<String> {
     let values = service.environment.iter().flat_map(|it| &it.value);
     let test = service.healthcheck.iter().flat_map(|it| &it.test);
     let texts: Vec<&Text> = values.chain(command_line(service)).chain(test).collect();
+    // A path without an extension may be a directory. A command with an unknown value may use any mounted file.
     if file_extension(wanted).is_none() || has_unknown(command_line(service)) {
         return None;
     }
 
     let mounts = service.volumes.iter().map(|it| text(it.target.as_ref()).to_owned());
     let mut files = service.configs.iter().map(config_path).chain(mounts);
+    // A file that a variable, the command or the health check names has a use of its own.
     let is_named = |file: &str| {
         texts.iter().flat_map(|text| text.split(|c: char| !is_in_path(c))).any(|word| word == file)
     };
     files.find(|file| {
-        is_near(file, wanted)
-            && file_extension(file).is_some_and(|it| !TEMPLATES.contains(&it))
-            && !is_named(file)
+        // A start script may create `wanted` from a template, such as `app.conf.template`.
+        let is_final_file = file_extension(file).is_some_and(|it| !TEMPLATES.contains(&it));
+        is_near(file, wanted) && is_final_file && !is_named(file)
     })
 }
 

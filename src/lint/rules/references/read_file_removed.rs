@@ -99,6 +99,8 @@ pub(crate) const RULE: Rule = Rule {
 const IN_IMAGES: [&str; 5] =
     ["/ca-certificates.crt", "/conf.d/default.conf", "/fastcgi.conf", "/mime.types", "_params"];
 
+/// Reports the secrets and configs that a change takes away from a service, if a file that it mounts still has their
+/// paths.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
     for change in diff.changes().filter(|it| !it.fields.is_empty()) {
@@ -109,6 +111,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let keeps_image = resolved_image_text(service).is_some()
             && !change.fields.iter().any(|it| it.path == "TaskTemplate.ContainerSpec.Image");
         for path in file_targets(&old.spec.task_template.container_spec) {
+            // Outside `/run/secrets`, a new image may bring the file. And the config may only have hidden one that is
+            // common in images, such as `mime.types`.
             let may_be_in_image = !path.starts_with(SECRETS)
                 && (!keeps_image || IN_IMAGES.iter().any(|it| path.ends_with(it)));
             if !may_be_in_image && !may_exist(service, &path) {
@@ -132,8 +136,10 @@ fn file_targets(container: &ContainerSpec) -> Vec<String> {
     paths.collect()
 }
 
+/// Reports each mounted file of a service whose settings name `path`, which the change removes from the container.
 fn report_mentions(path: &str, service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for file in settings_with(path, service, stack) {
+        // `secret-file-path-mismatch` reports a path in `/run/secrets`, unless several services mount the file.
         let has_other_rule = path.starts_with(SECRETS) && !is_shared(&file, stack);
         let mention =
             missing_files(path, &file, service, stack).into_iter().find(|it| it.path == path);

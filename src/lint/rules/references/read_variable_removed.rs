@@ -86,6 +86,8 @@ const ALWAYS_SET: [&str; 4] = ["HOME", "HOSTNAME", "PATH", "PWD"];
 /// The endings of the variables that add arguments to a command, which usually also runs without any.
 const EXTRA_ARGUMENTS: [&str; 4] = ["_ARGS", "_FLAGS", "_OPTIONS", "_OPTS"];
 
+/// Reports the environment variables that a change removes from a service, if its health check or its command still
+/// reads them.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
     for change in diff.changes().filter(|it| !it.fields.is_empty()) {
@@ -96,12 +98,15 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             old.spec.task_template.container_spec.env.iter().filter_map(|it| it.split_once('='));
         for (name, value) in variables {
             let is_kept = service.environment.iter().any(|it| it.name.value == name);
-            if is_kept
-                || value.is_empty()
-                || ALWAYS_SET.contains(&name)
-                || EXTRA_ARGUMENTS.iter().any(|it| name.ends_with(it))
-                || may_be_set(name, service, stack)
-            {
+            // A shell expands a missing variable like an empty one, and a command usually also runs without extra
+            // arguments such as `$JAVA_OPTS`.
+            let is_dispensable =
+                value.is_empty() || EXTRA_ARGUMENTS.iter().any(|it| name.ends_with(it));
+            if is_kept || is_dispensable {
+                continue;
+            }
+            // The Engine, the shell or the image may still supply the variable.
+            if ALWAYS_SET.contains(&name) || may_be_set(name, service, stack) {
                 continue;
             }
             if let Some(place) = read_in_health_check(name, service, stack) {

@@ -69,7 +69,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::References,
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
-    check: Check::Several(&[Check::Service(check), Check::Service(check_mark)]),
+    check: Check::Several(&[Check::Service(check), Check::Service(check_byte_order_mark)]),
     ..Rule::DEFAULT
 };
 
@@ -97,12 +97,13 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-fn check_mark(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+/// Reports the configuration files of nginx that start with a byte order mark, which Windows editors can add.
+fn check_byte_order_mark(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if !resolved_image_text(service).is_some_and(|it| has_role(it, Role::Nginx)) {
         return;
     }
     for place in marked_for_nginx(service, stack) {
-        // Not every file in its directory is included.
+        // This is only likely, because nginx may not include every file in its directory.
         context
             .draft()
             .assuming(Assumption::Likely)

@@ -72,9 +72,11 @@ fn help() -> Help {
         .or("remove the hostname if it is not needed")
 }
 
+/// Reports a host name such as `tasks.agent` if there is no service `agent`.
 fn check(stack: &Stack, context: &mut RuleContext) {
     for call in context.calls().iter().filter(|it| it.resolution == HostResolution::Missing) {
-        // Python modules have such names too.
+        // A text that only looks like a host (`is_guess`) needs a port, because `tasks.email` can also be a Python
+        // module. A `Public` name is only shown or compared, so the service doesn't look it up.
         let is_address =
             (!call.is_guess || call.port.is_some()) && call.role != AddressRole::Public;
         if !is_address {

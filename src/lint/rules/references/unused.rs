@@ -45,7 +45,8 @@ pub(super) fn report<'a>(
     }
 }
 
-/// Returns the values that Docker refuses, and the defaults of variables that can name such an object.
+/// Returns the texts in which a service may refer to an object of this kind, although the loaded stack has no such
+/// reference: the values that Docker refuses, and the defaults of variables.
 fn possible_uses<'a>(object: Object, stack: &Stack, context: &RuleContext<'a>) -> Vec<&'a str> {
     let refused = stack.problems.iter().chain(&stack.incomplete).filter(|it| it.refusal.is_some());
     let mut mentions: Vec<&str> = refused.clone().map(|it| context.text(it.span)).collect();
@@ -61,6 +62,7 @@ fn possible_uses<'a>(object: Object, stack: &Stack, context: &RuleContext<'a>) -
         mentions.extend(parent.filter(|it| ROOT.key(it).is_some()));
     }
 
+    // In `networks: ["${NET:-back}"]`, the variable is at `services.NAME.networks`, and its default follows the `-`.
     let section = format!("{}s", object.word());
     let defaults =
         stack.variables.iter().filter(|it| it.has_default && it.path.get(2) == Some(&section));

@@ -11,9 +11,11 @@ use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::shared::named_files::{SECRETS, is_shared, missing_files, settings_with};
 
+/// Reports the paths under `/run/secrets` that a mounted configuration file names, but that its service doesn't have.
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for file in settings_with(SECRETS, service, stack) {
         let missing = missing_files(SECRETS, &file, service, stack);
+        // If several services mount the file, each may use only a part of its settings.
         if missing.is_empty() || is_shared(&file, stack) {
             continue;
         }

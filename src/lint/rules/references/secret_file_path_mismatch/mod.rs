@@ -94,7 +94,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a variable that names a secret file which the container won't have, such as
+/// `POSTGRES_PASSWORD_FILE: /run/secrets/db_pass` with the secret `db_password`.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    // With `environment: [NAME]`, the value comes from the shell, and no file has a path to correct.
     for variable in service.environment.iter().filter(|it| !it.from_shell) {
         let FieldValue::Known(value) = FieldValue::of(&variable.value) else {
             continue;
@@ -103,7 +106,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             continue;
         }
 
-        if stack.exposures.iter().any(|it| variable.place.span.contains(it.span)) {
+        // The value may be the password itself instead of a path, and the message must not show that.
+        let is_plain_secret =
+            stack.exposures.iter().any(|it| variable.place.span.contains(it.span));
+        if is_plain_secret {
             report_without_value(service, variable, value, context);
         } else {
             report(service, variable, value, stack, context);
@@ -116,10 +122,12 @@ fn is_missing_file(variable: &str, path: &str, service: &Service, stack: &Stack)
     if may_exist(service, path) {
         return false;
     }
+    // A path on the machine that deploys, such as `/Users/me/db_password.txt`, doesn't exist in the container.
     if variable.ends_with("_FILE") && is_of_client(path, service, stack) {
         return true;
     }
 
+    // These characters suggest a list, a command, a template or a pattern.
     let is_one_path = !path.contains([' ', ':', ',', ';', '{', '*']);
     if !is_one_path {
         return false;
@@ -139,7 +147,9 @@ fn has_wrong_directory(path: &str, service: &Service) -> bool {
     // `/var/run` is a link to `/run`.
     let is_linked = path.starts_with("/var/run/") && may_exist(service, &path["/var".len()..]);
     let is_similar = directory == "/run" || is_same_secret(file_name(directory), "secrets");
-    if is_linked || !is_similar || !path.starts_with('/') || path.contains("//") {
+    // A relative path, or one with `//`, may be another way to write the right one.
+    let is_plain = path.starts_with('/') && !path.contains("//");
+    if is_linked || !is_similar || !is_plain {
         return false;
     }
 
