@@ -7,7 +7,8 @@ use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 
-/// Returns the fix that replaces the value `written` with `meant`.
+/// Returns the fix that replaces an invalid amount, `written`, with the one that is `meant`, such as `512Mi` with
+/// `512M`.
 pub(super) fn fix(
     span: Span,
     written: &str,
@@ -15,11 +16,12 @@ pub(super) fn fix(
     context: &RuleContext,
 ) -> Option<Fix> {
     let meant = meant?;
-    // The span may be only a part of the value.
     let text = context.whole_text(span);
+    // The span may start inside the value, or one byte before it at a quote, so look for the value around there.
     let start = (span.start().saturating_sub(written.len())..=span.start() + 1)
         .find(|offset| text.get(*offset..).is_some_and(|rest| rest.starts_with(written)))?;
 
+    // The span of a YAML value includes its quotes.
     let quote = usize::from(text[..start].ends_with(['"', '\'']));
     let site = context.editable_entry_at(Span::new(
         span.source,

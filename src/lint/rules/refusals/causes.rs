@@ -12,6 +12,7 @@ use crate::rules::refusals::{is_compose_only, meant_key, specification};
 pub fn is_typo(problem: &Problem) -> bool {
     match &problem.fact {
         StackProblemDetails::Shape(violation) => match &violation.kind {
+            // A key that only `needs` a newer file version, or that only Compose knows, is spelled correctly.
             ViolationKind::UnknownKey { key, record, needs: None } => {
                 !is_compose_only(problem) && meant_key::nearest(key, record).is_some()
             }
@@ -54,37 +55,46 @@ fn has_key_of_compose(line: &str) -> bool {
     }
 }
 
-/// Whether Docker refuses a stack, and only for what Compose accepts.
+/// Whether Docker refuses a stack, and only for what Compose accepts. The file is then probably written for Compose,
+/// and not a stack file with a mistake.
 pub fn needs_compose(stack: &Stack) -> bool {
     let refusals = stack.problems.iter().filter(|it| it.refusal.is_some());
-    let of_text = refusals.filter(|problem| {
+    // An unset variable or a missing env file says nothing about the file itself.
+    let caused_by_text = refusals.filter(|problem| {
         !problem.lacks_variable
             && !matches!(problem.fact, StackProblemDetails::EnvFileMissing { .. })
     });
-    let (accepted, others): (Vec<_>, Vec<_>) = of_text.partition(|it| compose_accepts(it, stack));
+    let (accepted, others): (Vec<_>, Vec<_>) =
+        caused_by_text.partition(|it| compose_accepts(it, stack));
 
+    // Swarm's services can't use a bridge network, which is no problem for Compose.
     let has_bridge = stack
         .networks
         .iter()
         .any(|it| text(it.driver.as_ref()) == "bridge" && !is_true(&it.external));
 
-    // Decoding repeats the problems of the schema.
+    // A value that violates the schema can also fail to decode, which is a second problem in the same place.
     let is_repeated = |other: &&Problem| accepted.iter().any(|it| it.span.contains(other.span));
-    (has_bridge || !accepted.is_empty())
-        && others.iter().all(is_repeated)
-        && !stack.has_undeclared_object()
+    let has_compose_feature = has_bridge || !accepted.is_empty();
+    // Compose also rejects an undeclared network, volume, secret or config.
+    has_compose_feature && others.iter().all(is_repeated) && !stack.has_undeclared_object()
 }
 
+/// Whether `docker compose` accepts what Docker refuses in this problem.
 fn compose_accepts(problem: &Problem, stack: &Stack) -> bool {
     match &problem.fact {
+        // These are keys of older Compose formats, such as `mem_limit`.
         StackProblemDetails::ForbiddenKey { .. } => true,
+        // Compose can build the image, or take it from the service that this one extends.
         StackProblemDetails::ImageMissing => stack.files.iter().any(|file| {
             let service = || file.document.root.get("services")?.get(problem.service.as_ref()?);
             service().is_some_and(|it| it.get("build").or_else(|| it.get("extends")).is_some())
         }),
         StackProblemDetails::Shape(violation) => match violation.kind {
+            // If the key only `needs` a newer file version, Compose accepts it, because it ignores `version`.
             ViolationKind::UnknownKey { needs, .. } => needs.is_some() || is_compose_only(problem),
-            // The path starts with `services` and the name of the service.
+            // Compose allows more types under some keys, such as a mapping for `depends_on`. The first two segments are
+            // `services` and the name of the service.
             ViolationKind::WrongType { .. } => violation.path.iter().skip(2).any(has_further_types),
             _ => false,
         },

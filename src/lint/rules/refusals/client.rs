@@ -351,6 +351,7 @@ fn out_of_range(number: &str) -> FindingWording {
     }
 }
 
+/// Describes an external object that also has a `key` which Docker doesn't allow there, such as a volume's `driver`.
 fn external_with_option(
     object: Object,
     key: &str,
@@ -359,6 +360,7 @@ fn external_with_option(
 ) -> FindingWording {
     let object = object.word();
     let help = Help::naming(key, |it| format!("remove `{it}`, or remove `external`"));
+    // `name` only conflicts with `external: {name: …}`, and the user has to choose between the two.
     if key == "name" {
         return words(format!("the {object} has both `name` and the old `external.name`"), help);
     }
@@ -466,7 +468,9 @@ fn invalid_mount(text: &str, reason: &mount::Reason) -> FindingWording {
     words(message, "write `SOURCE:TARGET[:OPTIONS]`, or use the long form")
 }
 
+/// Describes a command string that Docker can't split into words. `written` is its text in the stack file.
 fn invalid_command(written: &str, reason: shlex::Reason) -> FindingWording {
+    // After `command: >`, lines that start with `- ` look like a list, but YAML reads them as one string.
     let is_list = written.trim_start_matches(['>', '|']).trim_start().starts_with("- ");
     let (message, help) = match reason {
         shlex::Reason::UnclosedQuote if is_list => (

@@ -42,9 +42,12 @@ pub(super) fn check_networks(deployment: &StackOnCluster, context: &mut RuleCont
     }
 }
 
+/// Reports an external network that a deploy script creates on only one node, as `docker network create proxy` does
+/// without `--driver overlay`.
 fn report_local_networks(stack: &Stack, context: &mut RuleContext) {
     for (declared, created) in scripted_networks(stack).filter(|(_, it)| it.is_local) {
         let name = backticked(&created.name);
+        // If the deploy also runs after that command fails (`!is_certain`), the name may belong to an overlay network.
         let caveat = "If an overlay network already has this name, the deploy uses that one.";
         context
             .draft()
@@ -113,7 +116,9 @@ fn report(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Whether two names differ by a slip. `app_key` and `api_key`, or `key` and `key2`, are different objects.
+/// Whether the names of two secrets or configs differ by a typo: in case, in `-` and `_`, or in one missing, extra or
+/// swapped character. Names with another letter or number, such as `app_key` and `api_key`, or `key` and `key2`, are
+/// different objects.
 fn is_typo(one: &str, other: &str) -> bool {
     let letters = |name: &str| {
         let mut letters: Vec<_> = name.bytes().filter(u8::is_ascii_alphabetic).collect();
@@ -130,6 +135,7 @@ fn is_typo(one: &str, other: &str) -> bool {
     let differs_in_case_or_separator =
         one.replace('-', "_").eq_ignore_ascii_case(&other.replace('-', "_"));
     let has_other_letter = || one.len() == other.len() && letters(one) != letters(other);
+    // Swarm rejects names above this length, and the distance is slow to compute for long ones.
     let is_one_edit_away = || one.len() <= LONGEST_NAME && strsim::osa_distance(one, other) == 1;
     differs_in_case_or_separator || (!has_other_letter() && is_one_edit_away())
 }

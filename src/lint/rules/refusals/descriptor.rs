@@ -18,7 +18,8 @@ pub(super) fn check_objects(stack: &Stack, context: &mut RuleContext) {
     report_relative(objects.filter_map(|it| it.file.as_ref()), stack, context);
 }
 
-/// Reports those of the `paths` that are written as relative ones, unless their files are already reported.
+/// Reports the relative ones among `paths`, if the deploy passes its stack file as `-c <(envsubst < stack.yml)`. Docker
+/// then resolves them in `/dev/fd`.
 fn report_relative<'a>(
     paths: impl Iterator<Item = &'a Text>,
     stack: &Stack,
@@ -30,7 +31,9 @@ fn report_relative<'a>(
 
     for path in paths {
         let written = context.text(path.span()).trim_matches(['"', '\'']);
+        // A path that starts with a variable may be absolute.
         let is_relative = written.starts_with(|it: char| it.is_alphanumeric() || it == '.');
+        // If the file is unreadable in the repository too, it already has a finding.
         if !is_relative || is_unreadable(path, stack) {
             continue;
         }

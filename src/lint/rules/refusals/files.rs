@@ -67,6 +67,7 @@ fn spelling_correction(
     path: &str,
     context: &RuleContext,
 ) -> Option<(Sentence, Option<Fix>)> {
+    // If the same path exists in a parent directory, the mistake is the directory and not the spelling.
     let stack = context.stack().filter(|_| path_in_parent(context).is_none())?;
     let neighbors = similar_names(span, context)?;
     let meant = meant_name(path, &neighbors, stack)?;
@@ -271,7 +272,8 @@ fn unused_advice(unused: &[&str]) -> Option<String> {
         .then(|| format!("use {which}{declared}, which the stack declares but does not use"))
 }
 
-/// Returns the help for an undeclared object that is no typo. `other` is the advice to use a network that might be meant.
+/// Returns the help for an undeclared object that is no typo. `is_shared` says that it is a network which exists in the
+/// swarm, or which another stack uses. `other` is the advice to use a network that might be meant.
 fn declaring_help(object: Object, name: &str, is_shared: bool, other: Option<String>) -> Help {
     let name = backticked(name);
     let declare = Help::naming(&name, |name| {

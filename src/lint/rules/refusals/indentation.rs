@@ -35,9 +35,12 @@ pub(super) struct OverindentedEntries<'a> {
 }
 
 impl<'a> OverindentedEntries<'a> {
-    /// Returns the entries whose indentation causes a problem, if that is its cause.
+    /// Returns the entries that are indented too far, if they are the cause of `problem`.
+    ///
+    /// They usually contain the problem. But a `configs` section that has slipped under `services` also causes an
+    /// undeclared config elsewhere, and a slipped `image` causes a service without one.
     pub(super) fn causing(problem: &Problem, context: &RuleContext<'a>) -> Option<Self> {
-        let in_stack = || {
+        let all_overindented = || {
             let refused = refused_forms(context).take(MOST_KEYS);
             refused.filter_map(|it| Self::around(it.span, context))
         };
@@ -45,12 +48,12 @@ impl<'a> OverindentedEntries<'a> {
             StackProblemDetails::Undefined { object, name, .. } => {
                 let section = format!("{}s", object.word());
                 Self::around(problem.span, context)
-                    .or_else(|| in_stack().find(|it| it.provides(&[&section, name])))
+                    .or_else(|| all_overindented().find(|it| it.provides(&[&section, name])))
             }
             StackProblemDetails::ImageMissing => {
                 Self::around(problem.span, context).or_else(|| {
                     let service = problem.service.as_deref()?;
-                    in_stack().find(|it| it.provides(&["services", service, "image"]))
+                    all_overindented().find(|it| it.provides(&["services", service, "image"]))
                 })
             }
             StackProblemDetails::Shape(_) | StackProblemDetails::Undecodable { .. } => {
@@ -58,6 +61,7 @@ impl<'a> OverindentedEntries<'a> {
             }
             _ => None,
         };
+        // The finding is reported for the first unknown key or wrong type in the entries, so there has to be one.
         cause.filter(|it| it.first_problem(context).is_some())
     }
 
@@ -200,18 +204,23 @@ fn refused_forms<'a>(context: &RuleContext<'a>) -> impl Iterator<Item = &'a Prob
 fn is_foreign(entry: &Entry, container: &YamlCursor, path: &[&str]) -> bool {
     let key = entry.key.text.as_str();
     let node = &entry.node;
+    // A key that `<<` merges in is written elsewhere, and an `x-` key may hold anything.
     if entry.key.via.is_some() || key.starts_with("x-") {
         return false;
     }
 
     match Keys::at(path) {
         Some(Keys::Fixed(record)) => {
+            // A mapping such as a service has fixed keys. An unknown one may instead be a typo of a key that it lacks.
             let is_misspelled = || {
                 meant_key::similar(key, record).is_some_and(|it| container.node().get(it).is_none())
             };
             record.key(key).is_none() && !is_compose_key(path, key) && !is_misspelled()
         }
+        // In a section such as `services`, each value should be empty or look like a definition.
         Some(Keys::NamesOf(record)) => !node.is_null() && !has_mostly_keys_of(record, node),
+        // Any key is valid here, as in `environment`. But an `image` stands out if the enclosing mapping has none, and
+        // so does a value that is a list or a mapping.
         None if key == "image" => container.container().is_some_and(|it| it.get(key).is_none()),
         None => node.as_map().is_some() || node.as_list().is_some(),
     }

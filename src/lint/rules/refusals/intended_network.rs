@@ -16,8 +16,11 @@ pub(super) struct IntendedNetwork<'a> {
 }
 
 impl<'a> IntendedNetwork<'a> {
-    /// Returns `None` if a new network with the key `undeclared` would do: its users call each other, or reach all
-    /// services that they call in another way.
+    /// Finds the networks that the services on the `undeclared` one should use instead, to reach the services that they
+    /// call. For example, `web` is on an undeclared `data`, but calls `db`, which is on `backend`.
+    ///
+    /// Returns `None` if declaring a new network would do: its users call each other, or reach all services that they
+    /// call in another way.
     pub(super) fn instead_of(undeclared: &str, context: &RuleContext<'a>) -> Option<Self> {
         let stack = context.stack()?;
         let mut found = Self { keys: BTreeSet::new(), called: BTreeSet::new() };
@@ -26,6 +29,7 @@ impl<'a> IntendedNetwork<'a> {
             let calls = context.calls_of(caller).iter().filter(|it| it.is_connection());
             for target in calls.filter_map(|it| it.target()) {
                 let Some(called) = target.service.find(stack) else { continue };
+                // A call of a service to itself says nothing about the network that it needs.
                 if !target.is_in_other_stack && called.name.value == caller.name.value {
                     continue;
                 }
@@ -34,6 +38,7 @@ impl<'a> IntendedNetwork<'a> {
                 }
 
                 let keys = keys_leading_to(called, target, stack);
+                // The call fails if the caller is on none of the networks that lead to its target.
                 if !keys.is_empty() && !keys.iter().any(|it| caller.is_on_network(it)) {
                     found.keys.extend(keys);
                     found.called.insert(&target.service.service);

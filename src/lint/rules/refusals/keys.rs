@@ -27,6 +27,7 @@ pub(super) fn of_compose(
 ) -> FindingWording {
     let fix = context.editable_entry_at(span).and_then(|site| match instead {
         UnsupportedKeyAdvice::Write(_) => moved(&site, key),
+        // Only the user can decide to lose the effect of a key. With the value `false`, it has none.
         UnsupportedKeyAdvice::Lose(_) if site.node().as_bool() != Some(false) => None,
         _ => Patch::risky(site.remove(), format!("remove {}", backticked(key))),
     });
@@ -40,8 +41,10 @@ pub(super) fn of_compose(
     words(format!("`docker stack deploy` does not support {}", backticked(key)), help).fix(fix)
 }
 
-/// Returns a fix that moves the value of a service's key to the path where it means the same.
+/// Returns a fix that moves a key of a service to the path where it means the same in Swarm, such as `mem_limit` to
+/// `deploy.resources.limits.memory`. Returns `None` if there is no such path.
 fn moved(site: &YamlCursor, key: &str) -> Option<Fix> {
+    // The entry has to be at `services.NAME.KEY`, with its value on one line.
     if site.depth() != 3 || !site.is_single() {
         return None;
     }
@@ -49,7 +52,9 @@ fn moved(site: &YamlCursor, key: &str) -> Option<Fix> {
     let bare = site.as_written().trim_matches(['"', '\'']);
 
     let (key, value) = match key {
+        // Docker needs an integer for these, so the value gets no quotes.
         "pids_limit" | "scale" => (key, YamlFragment::Inline(bare.to_owned())),
+        // The quota is the CPU time in each period, so with the default period, `50000` means 0.5 CPUs.
         "cpu_quota" if site.up()?.node().get("cpu_period").is_none() => {
             let quota = bare.parse().ok().filter(|it: &u32| *it > 0)?;
             ("cpus", YamlFragment::text(&(f64::from(quota) / CPU_PERIOD).to_string()))
@@ -72,12 +77,13 @@ pub(super) fn forbidden(
     let fix = context.editable_entry_at(span).and_then(|it| moved(&it, key));
     words(
         format!("Docker rejects {} in a stack file", backticked(key)),
-        instead(key).unwrap_or_else(|| advice.into()),
+        help_for_forbidden(key).unwrap_or_else(|| advice.into()),
     )
     .fix(fix)
 }
 
-fn instead(key: &str) -> Option<Help> {
+/// Says what to do instead of using a key from older Compose formats, which Docker rejects.
+fn help_for_forbidden(key: &str) -> Option<Help> {
     Some(match key {
         "mem_limit" => "use `deploy.resources.limits.memory`".into(),
         "memswap_limit" => "remove `memswap_limit`; Swarm has no limit for swap".into(),

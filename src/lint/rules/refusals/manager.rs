@@ -280,6 +280,7 @@ fn fault_of_constraint(text: &str, reason: &Reason) -> (&'static str, &'static s
     }
 }
 
+/// Describes a placement constraint that Swarm can't parse. The help depends on what its author seems to want.
 fn describe_constraint(text: &str, reason: &Reason) -> FindingWording {
     let has = |words: [&str; 3]| words.iter().any(|it| text.to_lowercase().contains(it));
     if has(["|", " or ", " in "]) {
@@ -290,6 +291,7 @@ fn describe_constraint(text: &str, reason: &Reason) -> FindingWording {
     }
 
     let (what, usual_help) = fault_of_constraint(text, reason);
+    // A constraint such as `memory > 4G` asks for a resource, which needs a reservation instead.
     let help = if is_resource(text) {
         RESERVE.to_owned()
     } else if has(["&&", " and ", ", node."]) {
@@ -297,6 +299,7 @@ fn describe_constraint(text: &str, reason: &Reason) -> FindingWording {
     } else if matches!(reason, Reason::Operator)
         && let Some(meant) = meant(text)
     {
+        // For example, `node.role = manager` only lacks a second `=`.
         format!("write {}", backticked(&meant))
     } else {
         usual_help.to_owned()
@@ -387,8 +390,10 @@ const UNREADABLE: &str = "Swarm cannot read a template placeholder";
 const PLACEHOLDERS: &str =
     "use a placeholder such as `{{.Service.Name}}`, `{{.Node.Hostname}}` or `{{.Task.Slot}}`";
 
+/// Describes an invalid subnet in a network's `ipam`, or an IP range or a gateway that is invalid or outside it.
 fn subnet(reason: &Refused) -> FindingWording {
     let message = match reason {
+        // The address has host bits, as in `10.1.0.5/24`, and `block` is the subnet without them.
         Refused::Subnet { subnet, block: Some(block) } => {
             format!("the subnet {} must start with {}", backticked(subnet), backticked(block))
         }

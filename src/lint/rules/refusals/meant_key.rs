@@ -59,11 +59,12 @@ pub(super) struct KeyHome<'a> {
 }
 
 impl<'a> KeyHome<'a> {
-    /// Returns the likeliest places for the unknown key at `site`. There are several if they are equally likely.
+    /// Returns the places where the unknown key at `site` most likely belongs, such as `deploy.replicas` for a
+    /// `replicas` directly under a service. There are several if they are equally likely.
     pub(super) fn likeliest(site: &YamlCursor<'a>) -> Vec<Self> {
         let Some(key) = site.key() else { return Vec::new() };
 
-        // The search stays inside the service, or the other object, that has the key.
+        // Search below each enclosing mapping, up to the service or other object that has the key.
         let bases = successors(site.up(), YamlCursor::up).map_while(|base| {
             let path = path_of(&base);
             Some((record_at(&path)?, base, path))
@@ -71,6 +72,7 @@ impl<'a> KeyHome<'a> {
         let mut homes = Vec::new();
         for (levels_out, (record, base, path)) in bases.enumerate() {
             for (steps, is_misspelled) in matches_below(record, &path, &key.text) {
+                // The last step is the key itself, which is no change of level.
                 let distance = levels_out + steps.len() - 1;
                 let path = [&path[..], &steps[..]].concat();
                 homes.push(Self { base: base.clone(), steps, path, distance, is_misspelled });
@@ -133,9 +135,11 @@ impl<'a> KeyHome<'a> {
     }
 }
 
-/// Returns the paths below the `record` at `path` that end in `key` or a similar key, and whether it is only similar.
+/// Searches the schema below `record`, the mapping at `path`, for `key` or a similar key. For `replicas` in a service,
+/// it finds `["deploy", "replicas"]`. Each result is a path from `record`, and whether the key is only similar.
 fn matches_below(record: &Record, path: &[&str], key: &str) -> Vec<(Vec<&'static str>, bool)> {
-    // Few stacks have a `credential_spec`, and its keys are common words such as `file`.
+    // Don't suggest a key that Swarm ignores or rejects. Also skip `credential_spec`: few stacks have one, and its keys
+    // are common words such as `file`.
     let used = || {
         record.known(NEWEST).filter(|it| it.usage == Usage::Used && it.name != "credential_spec")
     };

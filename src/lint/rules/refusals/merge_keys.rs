@@ -6,25 +6,30 @@ use swarm_plan_core::source::Span;
 
 use crate::rules::framework::edit::Patch;
 
-/// Returns a patch that moves the aliases of the second merge key into a list at the first.
+/// Returns a patch that combines the merge keys at `first` and `again`, so that `<<: *a` and `<<: *b` become
+/// `<<: [*b, *a]`.
 ///
-/// Clients that accept two merge keys let the later one win. In a list the earlier alias wins, so the order is reversed.
+/// Clients that accept two merge keys let the later one win. In a list the earlier alias wins, so the order is
+/// reversed.
 pub(super) fn join(text: &str, first: Span, again: Span) -> Option<Patch> {
+    // Returns the range of a key's line, with its line break, if only indentation precedes the key.
     let line = |span: Span| {
         let start = text.get(..span.start())?.rfind('\n').map_or(0, |it| it + 1);
         let end = text.get(span.end()..)?.find('\n').map_or(text.len(), |it| span.end() + it + 1);
         text.get(start..span.start())?.chars().all(|c| c == ' ').then_some(start..end)
     };
 
-    let whole = line(again)?;
-    let (second_place, second) = aliases(text, again, whole.end)?;
-    let (place, one) = aliases(text, first, line(first)?.end)?;
+    let second_line = line(again)?;
+    let (second_place, second_aliases) = aliases(text, again, second_line.end)?;
+    let (first_place, first_aliases) = aliases(text, first, line(first)?.end)?;
 
-    let list =
-        Patch::raw(Span::new(first.source, place.start, place.end), format!("[{second}, {one}]"));
+    let list = Patch::raw(
+        Span::new(first.source, first_place.start, first_place.end),
+        format!("[{second_aliases}, {first_aliases}]"),
+    );
     // A comment after the second key keeps its line.
-    let comment = text.get(second_place.end..whole.end)?.find('#');
-    let removed = comment.map_or(whole, |at| again.start()..second_place.end + at);
+    let comment = text.get(second_place.end..second_line.end)?.find('#');
+    let removed = comment.map_or(second_line, |at| again.start()..second_place.end + at);
     list.and(Patch::raw(Span::new(again.source, removed.start, removed.end), ""))
 }
 

@@ -45,8 +45,10 @@ fn missing_path(problem: &StackProblemDetails) -> Option<&str> {
 fn find_in_parents(missing: &str, stack: &Stack, disk: &dyn Files) -> Option<String> {
     let directory = normalize_path(Path::new(&stack.working_dir));
     let missing = normalize_path(&directory.join(missing));
+    // This is the path without a leading `./` or `../`, such as `conf/site.conf`.
     let relative = directory.ancestors().find_map(|it| missing.strip_prefix(it).ok())?;
 
+    // Look for it in the nearest parent directories, but not outside the repository.
     let repository = stack.unknown.files.repository.as_ref();
     let parents = directory.ancestors().skip(1).take(MAX_PARENTS);
     let path = parents

@@ -7,8 +7,9 @@ use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::refusals::{FindingWording, words};
 
+/// Describes an invalid item of `ports`. Ranges of different lengths, as in `8000-8002:80-81`, get their own message.
 pub(super) fn port(text: &str) -> FindingWording {
-    let Some((published, targets)) = uneven(text) else {
+    let Some((published, targets)) = unequal_range_lengths(text) else {
         return words(
             format!("{} is not a valid port", backticked(text)),
             "write `[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL]`, such as `8080:80/tcp`",
@@ -44,7 +45,8 @@ pub(super) fn range_help(span: Span, context: &RuleContext) -> String {
     let published = value("published").map_or_default(|it| format!("{it}:"));
     let protocol = value("protocol").filter(|it| *it != "tcp").map(|it| format!("/{it}"));
     let short = format!("{published}{target}{}", protocol.unwrap_or_default());
-    if uneven(&short).is_some() {
+    // Docker would reject this short form too.
+    if unequal_range_lengths(&short).is_some() {
         return EACH_PORT.to_owned();
     }
     format!(
@@ -54,7 +56,7 @@ pub(super) fn range_help(span: Span, context: &RuleContext) -> String {
 }
 
 /// Returns the numbers of published and target ports if they are ranges of different lengths.
-fn uneven(text: &str) -> Option<(u32, u32)> {
+fn unequal_range_lengths(text: &str) -> Option<(u32, u32)> {
     let ports = text.split_once('/').map_or(text, |(ports, _)| ports);
     let (before, targets) = ports.rsplit_once(':')?;
     let published = before.rsplit_once(':').map_or(before, |(_, published)| published);

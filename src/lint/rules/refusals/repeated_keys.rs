@@ -43,8 +43,10 @@ pub(super) fn duplicate_key(
     for_client(words, again, context)
 }
 
-/// Removes one of two identical entries, or an empty one that the second replaces. Also returns the word for the removed
-/// entry. Only the user can choose between different values.
+/// Returns a patch for a key that a mapping has at `first` and `again`. It removes one of two identical entries, or an
+/// empty one that the second replaces. Only the user can choose between different values.
+///
+/// Also returns the word by which the help names the removed entry.
 fn remove_redundant_entry(
     first: Span,
     again: Span,
@@ -52,6 +54,8 @@ fn remove_redundant_entry(
 ) -> Option<(Patch, &'static str)> {
     // After a syntax error, the parsed tree can't be trusted.
     let stack = context.stack().filter(|it| !it.is_broken())?;
+    // The fix compares entries in one file. With a third entry between them, removing one could change which value
+    // wins.
     if first.source != again.source || has_repeat_between(first, again, context) {
         return None;
     }
@@ -80,9 +84,10 @@ fn has_repeat_between(first: Span, again: Span, context: &RuleContext) -> bool {
 /// Words the finding for a mapping that has a `second` merge key.
 pub(super) fn second_merge_key(first: Span, second: Span, context: &RuleContext) -> FindingWording {
     let text = context.whole_text(second);
+    // Joining the first and the third of three merge keys would change which one wins.
     let can_join = first.source == second.source && !has_repeat_between(first, second, context);
     let patch = can_join.then(|| merge_keys::join(text, first, second)).flatten();
-    // The second mapping can have overridden a key between the two, which it no longer does afterwards.
+    // The second mapping can override a key between the two merge keys, and joining them would let that key win.
     let fix = if can_join && merge_keys::are_adjacent(text, first, second) {
         Patch::safe(patch, "use 1 merge key")
     } else {
@@ -96,11 +101,13 @@ pub(super) fn second_merge_key(first: Span, second: Span, context: &RuleContext)
     for_client(words.fix(fix), second, context)
 }
 
-/// Makes the finding about the key at `span` a warning if the client accepts it, and says what was assumed about that.
+/// Makes the finding about the repeated key at `span` a warning if the deploy's Docker client accepts such keys, as
+/// versions before 28 do. If that version is only assumed from the managers, a caveat says so.
 fn for_client(words: FindingWording, span: Span, context: &RuleContext) -> FindingWording {
     let Some(stack) = context.stack() else { return words };
-    // Compose rejects the file before even an old client gets it.
     let file = stack.files.iter().find(|it| it.source == span.source);
+    // `duplicates_answer` is the error of a parser that rejects the keys. Even with an old client, the file has one if
+    // Compose reads it first.
     let is_accepted = stack.client.accepts_repeated_keys()
         && file.is_some_and(|it| it.document.duplicates_answer.is_none());
     if !is_accepted {

@@ -50,7 +50,7 @@ pub(super) fn word(reporter: &mut ProblemReporter, violation: &Violation) {
             });
         }
         ViolationKind::InvalidName { key, names } => {
-            reporter.emit_with(&table::INVALID_NAME, |_| name(key, *names));
+            reporter.emit_with(&table::INVALID_NAME, |_| invalid_name(key, *names));
         }
         ViolationKind::WrongType { expected, found } => {
             wrong_type(reporter, violation, expected, *found);
@@ -132,12 +132,15 @@ fn written<'a>(span: Span, context: &RuleContext<'a>) -> &'a str {
     context.text(span).trim_matches(['"', '\''])
 }
 
-fn name(key: &str, names: Names) -> FindingWording {
+/// Describes a key that the user chooses, such as the name of a service, if it breaks the schema's rule for such
+/// `names`.
+fn invalid_name(key: &str, names: Names) -> FindingWording {
     let help = match names {
         Names::Object if key.contains('$') => {
             "use a fixed key, because Docker does not replace variables in keys; \
             move the variable to the `name` of the network, volume, config or secret"
         }
+        // YAML reads `web::` as the key `web:`.
         Names::Object if key.ends_with(':') => "remove the second colon",
         Names::Object => "use letters, digits, `.`, `_` and `-`",
         Names::Lowercase => "use lower-case letters",

@@ -50,6 +50,7 @@ pub(super) fn mapping_as_item(item: &YamlCursor, violation: &Violation) -> Optio
 
     let [entry] = &item.node().as_map()?.entries[..] else { return None };
     let is_scalar = entry.node.as_map().is_none() && entry.node.as_list().is_none();
+    // The fix rewrites the item as one string, which only suits a scalar on one line that is not an alias (`via`).
     if !is_scalar || entry.node.place.via.is_some() || !item.is_single() {
         return None;
     }

@@ -130,7 +130,8 @@ fn help_from_appearance(
     None
 }
 
-/// Returns advice for a top-level key that holds an anchor, a service, or a part of an object.
+/// Guesses what an unknown top-level `key` is for, and returns advice. It may hold an anchor, belong inside a service
+/// or another object, or be a whole service.
 fn at_top_level(key: &str, site: &YamlCursor) -> Option<String> {
     let name = backticked(key);
     let value = site.node();
@@ -138,6 +139,8 @@ fn at_top_level(key: &str, site: &YamlCursor) -> Option<String> {
     if site.has_anchor() {
         return Some(format!("rename {name} to {}, which Docker ignores", extension(key)));
     }
+    // A place is a path where the key is valid, such as `services.*.deploy`, and `ANY` is that `*`. The advice calls it
+    // `NAME`, which suits only the second segment, because a later `*` can be a list item.
     let is_home = |place: &&String| {
         let path: Vec<_> = place.split('.').collect();
         !path.iter().skip(2).any(|it| *it == ANY) && resembles(value, &path)
