@@ -93,7 +93,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         let heap = if variable.name.value == "GOMEMLIMIT" {
             size(&value.value, 1)
         } else {
-            in_words(value.value.split_whitespace())
+            heap_size_in_words(value.value.split_whitespace())
         };
         report(value, heap, limit, context);
     }
@@ -102,7 +102,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for (index, word) in words.iter().enumerate().filter(|(_, word)| is_size_option(word)) {
         // The size can be a word of its own after the option.
         let next = words.get(index + 1).map_or("", |it| it.value.as_str());
-        report(word, in_words([word.as_str(), next].into_iter()), limit, context);
+        report(word, heap_size_in_words([word.as_str(), next].into_iter()), limit, context);
     }
 }
 
@@ -148,8 +148,9 @@ fn is_size_option(word: &str) -> bool {
     OPTIONS.iter().any(|(option, _)| word.starts_with(option))
 }
 
-/// The first size that one of the options gives, in bytes.
-fn in_words<'a>(words: impl Iterator<Item = &'a str>) -> Option<i64> {
+/// Returns the size in bytes from the first option in `words` that sets one for a heap or a cache, such as `-Xmx2g`,
+/// `--max-old-space-size=4096` or `--maxmemory 2gb`.
+fn heap_size_in_words<'a>(words: impl Iterator<Item = &'a str>) -> Option<i64> {
     let mut words = words.peekable();
     while let Some(word) = words.next() {
         let Some((option, unit)) = OPTIONS.iter().find(|(option, _)| word.starts_with(option))

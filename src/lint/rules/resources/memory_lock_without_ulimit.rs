@@ -69,6 +69,8 @@ const VARIABLES: &[&str] = &[
 /// The smallest `memlock` limit that can hold a heap, in bytes.
 const SMALLEST_HEAP: i64 = 128 << 20;
 
+/// Reports Elasticsearch or OpenSearch if a variable or an option turns on `bootstrap.memory_lock`, but the container
+/// isn't allowed to lock its heap.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let mut values = VARIABLES.iter().filter_map(|it| known_env_value(service, it));
     let words = execution::command_words(service);
@@ -82,6 +84,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         return;
     }
 
+    // A member of a cluster exits, but a single node only logs a warning.
     let is_single_node = text(known_env_value(service, "discovery.type")) == "single-node";
     let message = format!(
         "{} cannot lock its memory, because `memlock` is limited",

@@ -65,11 +65,13 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
 fn check_memory(service: &Named<Service>, context: &mut RuleContext) {
     let FieldValue::Known(limit) = service.memory_limit() else { return };
     let FieldValue::Known(reservation) = service.memory_reservation() else { return };
+    // A limit of 0 means that there is none.
     if limit.value <= 0 || reservation.value <= limit.value {
         return;
     }
 
     let name = backticked(&service.name.value);
+    // Format each amount precisely enough to tell it from the other.
     let reserved = memory_next_to(reservation.value, limit.value);
     let most = memory_next_to(limit.value, reservation.value);
     let message = format!("{name} reserves {reserved} of memory, but its limit is {most}");
@@ -85,6 +87,7 @@ fn check_cpus(service: &Named<Service>, context: &mut RuleContext) {
     let FieldValue::Known(reservation) = service.cpu_reservation() else { return };
     let Ok(limit_nanos) = cpus::read(&limit.value) else { return };
     let Ok(reserved_nanos) = cpus::read(&reservation.value) else { return };
+    // A limit of 0 means that there is none.
     if limit_nanos <= 0 || reserved_nanos <= limit_nanos {
         return;
     }

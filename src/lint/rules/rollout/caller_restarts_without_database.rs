@@ -214,16 +214,19 @@ fn follows(
             == Some(&vec![database])
 }
 
-/// Returns the databases that are down in the running swarm, or that go down as one of the restarted `stores`, by their full names.
+/// Returns the databases that won't answer during the deploy, by their full names. They are either down in the running
+/// swarm, or among the data `stores` that the deploy restarts.
 fn unavailable_databases<'a>(
     stores: &[RestartedService<'a>],
     diff: &'a Diff,
 ) -> BTreeMap<&'a str, Outage> {
+    // The running services may also be derived from earlier stack files, which don't show what is down.
     let live = diff.running.services.values().filter(|_| diff.running.is_real_swarm());
     let down = live.filter(|it| it.is_database() && it.is_down());
     let mut databases: BTreeMap<_, _> =
         down.map(|it| (it.spec.name.as_str(), outage_of(it, diff))).collect();
 
+    // A restart is only an outage if it stops all tasks before a new one runs.
     for restart in stores.iter().filter(|it| it.is_outage()) {
         if store(restart.service).is_some_and(|it| it.kind == Kind::Database) {
             databases.insert(&restart.change.name, Outage::Deployed);

@@ -68,6 +68,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a deploy that goes to another swarm: either a change edits its destination, such as `--context`, or the user
+/// selects one environment while connected to the swarm of another (`wrong_swarm`).
 fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(span) = services_key_span(deployment.stack) else { return };
     if let Some(wrong) = context.surroundings.wrong_swarm {
@@ -76,6 +78,7 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
     let change = context.change_facts();
     let Some(moved) = change.destination() else { return };
+    // If a variable, for example, hides whether the swarm changes, `change-effect-unknown` reports that.
     if !moved.is_known {
         return;
     }
@@ -87,6 +90,7 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         format!("{} now deploys to {new} instead of {old}{doubt}", backticked_path(&moved.script));
     context
         .draft()
+        // An ignore comment has to name the new destination, so that it can't hide a later move.
         .with_acceptance_keys([moved.new.as_deref().unwrap_or("default")])
         .report(span, message)
         .note("The services will keep running in the old swarm, and their data stays there.")

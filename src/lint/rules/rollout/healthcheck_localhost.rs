@@ -119,17 +119,20 @@ fn next_server_on_hostname(service: &Named<Service>, stack: &Stack) -> Option<As
     Some(if is_plain { Assumption::Likely } else { Assumption::Possible })
 }
 
-/// Reports a check that looks for Next.js on a loopback address.
+/// Reports a health check that connects to a loopback address. The caller has found that the service runs the
+/// standalone server of Next.js, which doesn't listen there, and `assumption` says how sure that is.
 fn check_next_server(command: &HealthCommand, assumption: Assumption, context: &mut RuleContext) {
     // The address is often inside JavaScript, as in `node -e "fetch('http://localhost:3000')"`.
     let loopback = ["localhost", "127.0.0.1", "0.0.0.0", "[::1]"]
         .into_iter()
         .find(|it| command.line.contains(it));
     let Some(host) = loopback else { return };
+    // The check can still pass if it has a fallback, or if it also uses `HOSTNAME`, on which the server listens.
     if command.has_alternative() || command.line.contains("HOSTNAME") {
         return;
     }
 
+    // The advised `0.0.0.0` accepts only IPv4.
     let may_use_ipv6 = matches!(host, "localhost" | "[::1]");
     let second_step = if may_use_ipv6 { "; use `127.0.0.1` in the health check" } else { "" };
     let place = command.known_place_of(host, context);

@@ -64,6 +64,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let calls = context.calls_of(service).iter();
     for call in calls.filter(|it| it.source == CallSource::HealthCheck && it.is_loopback()) {
         let Some(port) = call.port.map(u32::from) else { continue };
+        // The application may also listen on a port that only its image exposes.
         let is_exposed = stack
             .images
             .config(service)

@@ -111,18 +111,21 @@ fn public_names(service: &Named<Service>, stack: &Stack) -> Vec<String> {
         .filter(|it| it.path.is_none() && !it.has_condition);
     let hosts = requests.filter_map(|it| it.host);
 
+    // Caddy takes hosts from the labels `caddy`, `caddy_0` and so on, and nginx-proxy from `VIRTUAL_HOST`.
     let caddy = service.deploy.iter().flat_map(|it| &it.labels).filter(|label| {
         label.name.value.trim_end_matches(|c: char| c.is_ascii_digit() || c == '_') == "caddy"
     });
     let variables = service.environment.iter().filter(|it| it.name.value == "VIRTUAL_HOST");
     let values = caddy.map(|it| &it.value);
     let values = values.chain(variables.filter_map(|it| it.value.as_ref()));
+    // A value can list several addresses, with schemes and ports.
     let words = known_items(values)
         .flat_map(|it| it.value.split(|c: char| !c.is_alphanumeric() && !".-".contains(c)));
 
     words
         .map(str::to_owned)
         .chain(hosts)
+        // Keep only domain names, and not schemes, ports or IP addresses.
         .filter(|it| it.contains('.') && it.contains(char::is_alphabetic))
         .collect()
 }

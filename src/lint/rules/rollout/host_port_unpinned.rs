@@ -93,6 +93,8 @@ fn on_assumed_nodes(service: &Named<Service>, stack: &Stack, context: &mut RuleC
     }
 }
 
+/// Reports a service whose only task publishes a host port and can run on several nodes, if an inventory or the running
+/// swarm shows the nodes.
 fn on_known_nodes(
     service: &Named<Service>,
     deployment: &StackOnCluster,
@@ -111,7 +113,8 @@ fn on_known_nodes(
         return;
     }
 
-    // A running swarm has no earlier findings, and a removed constraint leaves no line to blame.
+    // If the port can't move with the running spec, mark the finding as caused by this change. Nothing else would show
+    // that: a running swarm has no earlier findings, and a removed constraint leaves no changed line.
     let is_added = running.is_some_and(|it| !can_move_port(&it.spec, running, cluster));
     let origin = if is_added { FindingOrigin::Change } else { FindingOrigin::State };
     let node = current_node(spec, running, cluster).and_then(|it| cluster.node(it));

@@ -102,6 +102,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the settings that someone has changed with `docker service update`, and that the deploy will overwrite.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     // A step of the deploy that we cannot follow might have set these values.
     if !deployment.stack.unknown.reaches_docker_unchanged() {
@@ -111,6 +112,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let facts = context.change_facts();
     for change in diff.changes() {
         let mut fields = overwritten(change, diff, &facts.running.services);
+        // `image-overwritten` and `scale-overwritten` report these two.
         fields.retain(|it| it.path != IMAGE_PATH && it.path != REPLICAS_PATH);
         let Some(span) = fields.first().and_then(|it| it.span.or(change.span)) else { continue };
 

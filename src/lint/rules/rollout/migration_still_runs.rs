@@ -119,6 +119,7 @@ fn interrupted<'a>(diff: &'a Diff, stack: &'a Stack) -> impl Iterator<Item = &'a
     let replaces_tasks = |change: &Change| {
         change.outcome == Outcome::Restart || change.remarks.contains(&Remark::RunsAgain)
     };
+    // If a task of this version has failed, Swarm is only trying again, and the deploy is probably the repair.
     let is_on_first_try = |change: &Change| {
         diff.running.service(&change.name).is_some_and(|service| {
             let versions = service.versions();

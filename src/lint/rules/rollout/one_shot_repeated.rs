@@ -88,13 +88,16 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports a service that swarm-cronjob starts, whatever its command is. As a job, it would never run again.
+/// Reports a service that swarm-cronjob starts on a schedule (`label`), and that Swarm also restarts after each run.
+///
+/// The help turns off the restarts instead of suggesting a job, because swarm-cronjob never scales up a job.
 fn check_scheduled(
     service: &Named<Service>,
     label: &Named<Text>,
     stack: &Stack,
     context: &mut RuleContext,
 ) {
+    // A server is meant to keep running, and swarm-cronjob only restarts it from time to time.
     if is_restarted_server(service, || is_called(service, stack, context)) {
         return;
     }

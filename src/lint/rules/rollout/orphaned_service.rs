@@ -82,6 +82,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let top = services_key_span(deployment.stack);
     let facts = context.change_facts();
     for orphan in diff.left.iter().filter(|it| it.object == Object::Service) {
+        // If the service comes from a newer commit or another branch, nobody has removed it from the file.
         if facts.running.services.get(&orphan.name).is_some_and(ServiceHistory::is_beyond_head) {
             check_added_elsewhere(&orphan.name, diff, context);
             continue;
@@ -178,10 +179,11 @@ fn help(
     let time = RemovalTime::of(spec, diff);
     // If the stack's name is only inferred, it could be that of another stack, so no command may contain it.
     let is_name_known = unconfirmed_stack_name(diff, deployment.stack).is_none();
-    // Pruning would also remove the services of another file that is deployed under the same name. Docker prunes
-    // before it updates the callers, unlike the steps of a release.
-    let can_prune = deployment.stack.unknown.namesake.is_none()
-        && (time != RemovalTime::AfterDeploy || diff.specs.facts.is_in_steps);
+    // Pruning would also remove the services of another file that is deployed under the same name.
+    let shares_name = deployment.stack.unknown.namesake.is_some();
+    // Docker prunes before it updates the services that still need this one. A deploy in steps prunes afterwards.
+    let prunes_too_early = time == RemovalTime::AfterDeploy && !diff.specs.facts.is_in_steps;
+    let can_prune = !shares_name && !prunes_too_early;
 
     let action = if time == RemovalTime::JustBeforeDeploy {
         SuggestedAction::Replace(spec, deployment.all)
@@ -190,7 +192,7 @@ fn help(
     };
     let (lead, when) = time.words();
     let removal = action.help_with_caveats(if is_name_known {
-        // A report joins the commands for the services of one stack.
+        // `of_kind` lets a report join the commands for several services of one stack.
         remove_service(&swarm, &spec.name, None, when)
             .led_by(lead)
             .of_kind(format!("{lead}remove{when}"))

@@ -18,7 +18,9 @@ use crate::rules::rollout::prospect::down_callee;
 use crate::rules::shared::order::Dependencies;
 
 impl PartialRelease {
-    /// Works out which changed services can be deployed, for a stack whose full deploy would harm a failing one.
+    /// Works out which changed services can be deployed on their own, for a stack whose full deploy would harm a
+    /// failing one. `keys` has those services, and `obstacle` says why another is left out.
+    ///
     /// Returns `None` if there is no other service to release.
     pub(super) fn of(diff: &Diff, stack: &Stack, context: &RuleContext) -> Option<Box<Self>> {
         let mut keys = Vec::new();
@@ -39,6 +41,7 @@ impl PartialRelease {
         if keys.is_empty() && obstacle.is_none() {
             return None;
         }
+        // The suggested command bypasses the user's deploy script, so it would miss what that does to the files.
         if !keys.is_empty() && !stack.unknown.reaches_docker_unchanged() {
             let reason =
                 "the deploy might change or add to the stack files before Docker reads them";
@@ -85,11 +88,13 @@ impl PartialRelease {
         !self.keys.is_empty()
     }
 
-    /// Returns the line of help that pipes `swarm-plan config --only` into the deploy.
+    /// Returns the line of help that pipes `swarm-plan config --only` into the deploy. `environment` is the label of
+    /// the stack, if its name alone doesn't select it.
     fn help(&self, stack: &Stack, environment: Option<&str>) -> Help {
         let print = SuggestedCommand::swarm_plan(SwarmSelection::DEFAULT, "config")
             .option("--only", &self.keys.join(","));
-        // The swarm has chosen among the environments, and `config` doesn't read it.
+        // This run may have chosen the environment by the running swarm. `config` doesn't read that, so it needs the
+        // label.
         let print = match environment {
             Some(label) => print.with_same_inputs().argument(label),
             None => print.with_stack(&self.stack_name),
@@ -108,7 +113,9 @@ impl PartialRelease {
             .provided("you want to release only the other services")
     }
 
-    /// Adds the command to the help of a finding, without the `faulty` services, or says why there is none.
+    /// Adds the command for this partial release to the help of a finding, or a note that says why there is none.
+    ///
+    /// It leaves out the `faulty` services, which have an error, and those that have to wait for them.
     fn offer(
         mut self,
         finding: &mut Finding,
@@ -133,14 +140,17 @@ impl PartialRelease {
     }
 }
 
-/// Puts the partial releases of a stack's `findings` into words. None includes a service that has an error.
+/// Adds the commands for the partial releases that rules have attached to a stack's `findings`. Such a command deploys
+/// only the changed services that an outage doesn't affect, and none that has an error.
+///
 /// `environment` is the label of the stack, if its name alone doesn't select it.
 pub fn offer_all(findings: &mut [Finding], stack: &Stack, environment: Option<&str>) {
     if !findings.iter().any(Finding::has_partial_release) {
         return;
     }
 
-    // Lowering a rule in the settings doesn't make the deploy work.
+    // An error also counts if it is shown as less: because it is not new, because the Git hook can't know the deployed
+    // version, or because the settings lower a rule that certainly stops the deploy or its tasks.
     let is_error = |it: &&Finding| {
         it.highest_level() == Severity::Error
             || it.stage.is_error_in_diff
@@ -173,6 +183,7 @@ fn concerns(finding: &Finding, service: &Named<Service>, stack: &Stack) -> bool 
         entries
             .any(|it| it.key.span.contains(finding.span) || it.node.span().contains(finding.span))
     };
+    // A finding that names no service belongs to this one if it is inside its definition.
     let own_entry = finding.service.is_none().then_some(("services", &service.name));
     service.used_objects().chain(own_entry).any(is_in_entry)
 }

@@ -88,7 +88,8 @@ pub(super) fn down_callee(caller: &str, diff: &Diff, context: &RuleContext) -> O
         .find(|it| it != caller && is_down(it) && !is_changed(it))
 }
 
-/// Returns the help for a crashing service whose callee is down, which makes its own version an unlikely cause.
+/// Returns the help for a crashing service if one that it depends on, such as its database, is down. Its own version is
+/// then an unlikely cause.
 pub(super) fn help_for_down_callee(
     change: &Change,
     diff: &Diff,
@@ -96,6 +97,7 @@ pub(super) fn help_for_down_callee(
 ) -> Option<String> {
     let service = diff.running.service(&change.name)?;
     let last_failure = service.versions().last_failure()?;
+    // A rejected task never started, so it can't have failed for lack of another service.
     if last_failure.state == TaskState::Rejected {
         return None;
     }

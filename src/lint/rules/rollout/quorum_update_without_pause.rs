@@ -63,15 +63,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a cluster such as etcd, if nothing makes an update wait for one member to rejoin before it stops the next.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let votes = recognized_image(service).is_some_and(|it| it.product.kind == Kind::Quorum);
-    let many = known_replica_count(service).map_or(service.is_global(), |it| it > 1);
+    let needs_quorum = recognized_image(service).is_some_and(|it| it.product.kind == Kind::Quorum);
+    let has_several_members = known_replica_count(service).map_or(service.is_global(), |it| it > 1);
     let delay = update_config_of(service).and_then(|it| it.delay.as_ref());
-    if votes
-        && many
-        && !has_known_healthcheck(service, stack)
-        && !FieldValue::of(delay).may_be(|it| *it != 0)
-    {
+    // Swarm waits for a health check to pass, and for the `delay`, before it replaces the next task.
+    let may_pause =
+        || has_known_healthcheck(service, stack) || FieldValue::of(delay).may_be(|it| *it != 0);
+    if needs_quorum && has_several_members && !may_pause() {
         let at = delay.map_or_else(|| service_report_location(service), |it| it.place);
         let message = format!(
             "an update might stop the majority of the {} members at the same time",

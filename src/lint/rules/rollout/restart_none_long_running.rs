@@ -54,6 +54,7 @@ pub(crate) const RULE: Rule = Rule {
 
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(condition) = service.restart_condition() else { return };
+    // A published port suggests a server, which should keep running. A job is meant to end.
     if condition.value == "none" && !service.ports.is_empty() && !may_be_job(service) {
         let patch =
             context.editable_entry_at(condition.place.span).and_then(|it| it.replace("any"));

@@ -60,6 +60,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports `failure_action: rollback` if a CI job deploys the stack without checking the result (`unwatched_in`).
 fn check(stack: &Stack, context: &mut RuleContext) {
     let Some(pipeline) = &context.surroundings.method.unwatched_in else { return };
     // Swarm runs a job again instead of updating it, so it never rolls one back.

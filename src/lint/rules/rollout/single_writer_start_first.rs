@@ -205,6 +205,8 @@ struct SharedData<'a> {
     starts: bool,
 }
 
+/// Finds the data mount that a database `service` shares with one of the services that are `left` running, such as
+/// itself under its old name. Only a program that needs its files to itself counts.
 fn shared_data<'a>(
     service: &'a Named<Service>,
     left: &[&'a ServiceSpec],
@@ -216,6 +218,8 @@ fn shared_data<'a>(
 
     let new = deployment.spec(service)?;
     let mut mounts = new.task_template.container_spec.mounts.iter();
+    // A source with a template, such as `data-{{.Service.Name}}`, or with an unknown variable can name different
+    // volumes.
     let data = mounts
         .find(|it| it.target == text(mount.target.as_ref()) && !it.source.contains(['{', '$']))?;
 

@@ -63,20 +63,22 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports that all services are down, also if the script waits.
+/// Reports that all services will be down, because the deploy script runs `docker stack rm` first. This also applies if
+/// it waits for the removal.
 fn check_downtime(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stopped: Vec<_> =
         diff.changes().filter(|it| it.remarks.contains(&Remark::RemovedFirst)).collect();
     let Some(span) = stopped.iter().find_map(|it| it.span) else { return };
-    let is_old = context.change_facts().deploy.as_ref().is_none_or(|it| !it.would_removal_be_new);
-    // An old downtime is no news, and would take the place of the finding that the deploy might fail.
-    if is_old && report_missing_wait(deployment.stack, true, context) {
+    // Unless this change adds the removal, every deploy has this downtime, so it doesn't count as new.
+    let is_usual = context.change_facts().deploy.as_ref().is_none_or(|it| !it.would_removal_be_new);
+    // If the script also doesn't wait, the deploy might fail. That matters more than the usual downtime.
+    if is_usual && report_missing_wait(deployment.stack, true, context) {
         return;
     }
     let names = backticked_short_list(stopped.iter().map(|it| it.name.as_str()));
     context
         .draft()
-        .of_every_restart_if(is_old)
+        .of_every_restart_if(is_usual)
         .report(
             span,
             format!("`docker stack rm` will stop all tasks first, which takes {names} down"),

@@ -55,11 +55,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a published service with 1 replica that is down during each update, although it could run two tasks.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
-    let single = known_replica_count(service) == Some(1) && !may_start_first(service);
-    let routed = service.ports.iter().any(|it| host_port(it).is_none());
-    let stateful = recognized_image(service).is_some_and(|it| it.product.single_writer);
-    if single && routed && !stateful && service.volumes.iter().all(|it| is_true(&it.read_only)) {
+    let stops_only_task = known_replica_count(service) == Some(1) && !may_start_first(service);
+    let uses_routing_mesh = service.ports.iter().any(|it| host_port(it).is_none());
+    // The help makes two tasks run at once, which can damage a database or the files on a writable mount.
+    let may_write_data = recognized_image(service).is_some_and(|it| it.product.single_writer)
+        || service.volumes.iter().any(|it| !is_true(&it.read_only));
+    if stops_only_task && uses_routing_mesh && !may_write_data {
         let message = format!(
             "{} will be down during each update, because it has only 1 replica",
             backticked(&service.name.value)

@@ -120,13 +120,16 @@ pub(crate) const RULE: Rule = Rule {
 /// The length to which Git abbreviates a hash.
 const SHORTEST_HASH: usize = 7;
 
+/// Reports a deploy that would take services back to an older commit, as when an earlier CI job runs again. It is a
+/// warning if a service would also get an earlier secret back.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let facts = context.change_facts();
-    // A change by hand has a finding of its own, which doesn't say that a retired secret returns.
+    // A change by hand has a finding of its own, but that doesn't say that an earlier secret returns.
     let needs_finding = |key: &str| {
         !has_overwritten(key, diff, &facts.running.services)
             || !returning_secrets(key, diff).is_empty()
     };
+    // `barred` lists the services in which going back is no intended revert. The stale ones are newer than the files.
     let stale: Vec<_> = (facts.running.reverts.barred())
         .filter(|(key, reason)| reason.is_stale() && needs_finding(key))
         .collect();
@@ -174,12 +177,14 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Returns the names of the secrets that the deploy gives the service with this `key`, and that it no longer has.
+/// Returns the names of the secrets that the deploy gives the service with this `key`, and that the running service
+/// doesn't have. If an older commit is deployed, these are probably secrets that a rotation has replaced.
 fn returning_secrets<'a>(key: &str, diff: &'a Diff) -> Vec<&'a str> {
     let running_spec = |new: &ServiceSpec| diff.running.service(&new.name).map(|it| &it.spec);
     let Some(new) = diff.specs.services.get(key) else { return Vec::new() };
     let Some(running) = running_spec(new) else { return Vec::new() };
 
+    // A name that only follows the tag of an image, such as `token_4.2` and `token_4.3`, shows no rotation.
     let differ_by_tag = |new_name: &str, running_name: &str| {
         diff.specs.services.values().any(|service| {
             let general = without_tag(new_name, service);
@@ -192,6 +197,7 @@ fn returning_secrets<'a>(key: &str, diff: &'a Diff) -> Vec<&'a str> {
         secrets.any(|it| it.name == name || differ_by_tag(name, &it.name))
     };
     let names = new.task_template.container_spec.secrets.iter().map(|it| it.name.as_str());
+    // A name with an unknown variable may be that of the running secret.
     names.filter(|it| !it.contains("${") && !is_running(it)).collect()
 }
 

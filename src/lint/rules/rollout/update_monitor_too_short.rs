@@ -57,6 +57,7 @@ pub(crate) const RULE: Rule = Rule {
 /// The default of `update_config.monitor`, in nanoseconds.
 const MONITOR: i64 = 5_000_000_000;
 
+/// Reports `failure_action: rollback` if Swarm watches a new task for only the default 5 seconds.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if !rolls_back(service) {
         return;
@@ -67,7 +68,12 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     // Swarm extends the monitoring period to one second more than `delay`.
     let waits = FieldValue::of(&update.delay).may_be(|it| *it >= MONITOR);
     let may_watch_longer = waits || !service.update_monitor().is_absent();
-    if may_watch_longer || has_known_healthcheck(service, stack) || is_asked_for_check(service) {
+    // With a health check, Swarm also waits until the task is healthy.
+    if may_watch_longer || has_known_healthcheck(service, stack) {
+        return;
+    }
+    // `service-without-healthcheck` gives the same advice at the same location.
+    if is_asked_for_check(service) {
         return;
     }
 

@@ -13,12 +13,16 @@ use crate::behavior::subject::FindingSubject;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::first_start::first_value_of;
 
+/// Reports a changed variable that can decide which data a service has, if we compare with a snapshot. That stores only
+/// a hash of the old value, so the change can't be judged.
 pub(super) fn check(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     for update in ServiceUpdate::all(diff, stack).into_iter().filter(|it| it.is_edited()) {
         let service = update.service;
         for name in update.hashed_variables() {
             let (shown_service, variable) = (backticked_name(service), backticked(&name));
+            // `POSTGRES_USER_FILE` sets the same thing as `POSTGRES_USER`.
             let setting = name.trim_end_matches("_FILE").trim_end_matches('_');
+            // Some images read a variable only at their first start, and keep its value in their data.
             let message = if first_value_of(service, stack, setting).is_some() {
                 format!(
                     "{shown_service} might keep the old value of {variable}, which the snapshot has only as a hash"

@@ -106,11 +106,14 @@ pub(crate) const RULE: Rule = Rule {
 
 const BY_HAND: &str = "check by hand which services need it";
 
+/// Reports the parts of a change that could not be checked, so that it doesn't pass as harmless.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let change = context.change_facts();
     let stack = deployment.stack;
+    // The location for findings that have no line of their own.
     let top = services_key_span(stack).or_else(|| diff.changes().find_map(|it| it.span));
     let Some(top) = top else { return };
+    // If the user only checks the files against a running swarm, the report is not about a change.
     if !change.is_asked {
         return;
     }
@@ -143,7 +146,10 @@ fn check_history(top: Span, context: &mut RuleContext) {
     }
 }
 
-/// Reports each variable whose default replaces a running image, if the history cannot tell whether the job has lost it.
+/// Reports each variable without a value whose default would replace a running image, as in `shop:${TAG:-latest}`.
+///
+/// This covers the cases in which the Git history can't show whether the last deploy set the variable.
+/// `deploy-input-missing` reports the certain ones.
 fn check_image_defaults(context: &mut RuleContext) {
     let change = context.change_facts();
     let mut seen = BTreeSet::new();
@@ -276,18 +282,20 @@ fn check_uninterpreted_edits(top: Span, context: &mut RuleContext) {
         .help("review the edit, or compare the rendered files with `swarm-plan diff OLD NEW`");
 }
 
-/// Reports the objects whose change depends on variables without a known value.
+/// Reports the objects whose change depends on variables without a known value. They share one finding, which is at
+/// `top` if the first has no location.
 fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, context: &mut RuleContext) {
-    let open: Vec<_> = diff
+    let undecided: Vec<_> = diff
         .changes()
         .filter(|it| !it.depends_on.is_empty() && it.outcome == Outcome::Unknown)
+        // Skip a change from `${LEVEL}` to a known value, such as `debug`, if no old value could make it harmful.
         .filter(|it| !only_settles_values(it, stack))
         .collect();
-    let [first, ..] = open[..] else { return };
+    let [first, ..] = undecided[..] else { return };
 
-    let names = backticked_short_list(open.iter().map(|it| it.name.as_str()));
+    let names = backticked_short_list(undecided.iter().map(|it| it.name.as_str()));
     let variables: BTreeSet<_> =
-        open.iter().flat_map(|it| &it.depends_on).map(String::as_str).collect();
+        undecided.iter().flat_map(|it| &it.depends_on).map(String::as_str).collect();
     let message = format!(
         "the effect on {names} depends on the value of {}",
         backticked_short_list(variables)
@@ -295,6 +303,7 @@ fn check_unknown_values(diff: &Diff, stack: &Stack, top: Span, context: &mut Rul
     let draft = context
         .draft()
         .with_change_gap(ChangeGap::ShownInRows)
+        // Compared with a real swarm, any deploy has this doubt, so it doesn't count as new.
         .of_every_restart_if(diff.running.is_real_swarm());
     draft.report(first.span.unwrap_or(top), message).help("set the values, or use `--env-file`");
 }

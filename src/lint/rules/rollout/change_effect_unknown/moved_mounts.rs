@@ -15,9 +15,11 @@ use crate::deploy_tools::command::SwarmSelection;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::storage::relative_bind_mount::relative_source;
 
+/// Reports a bind mount that gets another relative source, such as `./conf` instead of `./config`, if the deploy uses a
+/// context or `DOCKER_HOST`. The node may then be another machine, which has the files only at the old path.
 pub(super) fn check(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     let selection = context.surroundings.method.swarm.as_deref();
-    // If the client is certainly outside the swarm, `relative-bind-mount` has a new warning.
+    // If the client is certainly outside the swarm, `relative-bind-mount` warns about the new path.
     if !selection.is_some_and(SwarmSelection::may_be_remote)
         || stack.context.builds.has_remote_client
     {

@@ -83,6 +83,8 @@ fn listening_host(service: &Service, port: u32) -> &str {
     }
 }
 
+/// Reports a Kafka service that has to resolve its own name to become healthy, as with
+/// `KAFKA_CONTROLLER_QUORUM_VOTERS: 1@broker:9093` in the service `broker`. Swarm's DNS only lists healthy tasks.
 fn check_own_name(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let hosts = [
         controller(service, stack),

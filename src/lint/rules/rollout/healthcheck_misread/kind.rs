@@ -45,20 +45,21 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
         .fix(Patch::risky(patch, format!("start the list with `{kind}`")));
 }
 
-/// Returns a patch that inserts `kind` before the first item of a list.
+/// Returns a patch that inserts `kind`, such as `CMD`, before the item at `first`, which starts a `test` list.
 fn insert_first_item(kind: &str, first: Span, context: &RuleContext) -> Option<Patch> {
     let list = context.editable_entry_at(first)?.up()?.written();
     let text = context.text(list);
-    let rest = context.text(first);
-    let after = text.get(first.start().checked_sub(list.start())?..)?;
+    let first_item = context.text(first);
+    let from_first_item = text.get(first.start().checked_sub(list.start())?..)?;
     if text.starts_with('[') {
-        return Some(Patch::raw(list, format!("[{kind}, {after}")));
+        return Some(Patch::raw(list, format!("[{kind}, {from_first_item}")));
     }
 
+    // A block list gets a line of its own for `kind`, with the same indentation and line ending as the others.
     let whole = context.whole_text(list);
-    let line = whole.get(..list.start())?.rfind('\n')? + 1;
-    let indent = whole.get(line..list.start())?;
-    let is_block = text.starts_with("- ") && indent.trim().is_empty() && !rest.is_empty();
-    let end = if whole.contains("\r\n") { "\r\n" } else { "\n" };
-    is_block.then(|| Patch::raw(list, format!("- {kind}{end}{indent}{text}")))
+    let line_start = whole.get(..list.start())?.rfind('\n')? + 1;
+    let indent = whole.get(line_start..list.start())?;
+    let is_block = text.starts_with("- ") && indent.trim().is_empty() && !first_item.is_empty();
+    let newline = if whole.contains("\r\n") { "\r\n" } else { "\n" };
+    is_block.then(|| Patch::raw(list, format!("- {kind}{newline}{indent}{text}")))
 }

@@ -38,7 +38,7 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports a check of a cluster's member that needs the other members.
+/// Reports a member of a cluster whose health check needs the other members, as `etcdctl endpoint health` does.
 fn check_cluster(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(check) = &service.healthcheck else { return };
     let line: Vec<_> = check.test.iter().map(|it| it.value.as_str()).collect();
@@ -95,6 +95,7 @@ fn report_own_name(call: &ServiceCall, context: &mut RuleContext) {
         .help("use `127.0.0.1`");
 }
 
+/// Reports health checks that wait for each other. `call` starts the circle, and `circle` has its other calls.
 fn report_circle(call: &ServiceCall, circle: &[&ServiceCall], context: &mut RuleContext) {
     let names =
         std::iter::once(call).chain(circle.iter().copied()).map(|it| it.caller.service.as_str());
@@ -113,13 +114,16 @@ fn report_circle(call: &ServiceCall, circle: &[&ServiceCall], context: &mut Rule
     }
 }
 
-/// Returns the call of a service's health check that starts the shortest circle back to it, and the other
-/// calls of that circle.
+/// Finds the shortest circle of health checks that leads back to `service`, as when the check of `web` calls `api`, and
+/// that of `api` calls `web`.
+///
+/// Returns the call of `service`, and the other calls in order. There are no others if the check calls its own service.
 fn circle<'a>(
     service: &Named<Service>,
     stack: &Stack,
     context: &RuleContext<'a>,
 ) -> Option<(&'a ServiceCall, Vec<&'a ServiceCall>)> {
+    // The search is breadth-first. Each path consists of its first call and the later ones.
     let mut paths: VecDeque<_> =
         awaited(service, stack, context).map(|it| (it, Vec::new())).collect();
     let mut seen = FxHashSet::default();
@@ -144,6 +148,7 @@ fn awaited<'a>(
     context: &RuleContext<'a>,
 ) -> impl Iterator<Item = &'a ServiceCall> {
     let is_awaited = |call: &&ServiceCall| {
+        // If `others` answer under the same name, or the answer is unknown, the call may not depend on that service.
         let reaches_one_service_of_stack = || {
             call.target().is_some_and(|target| {
                 !target.is_in_other_stack
@@ -151,6 +156,7 @@ fn awaited<'a>(
                     && target.answer != DnsAnswer::Unknown
             })
         };
+        // A check with an alternative, such as `curl api || true`, passes without the call.
         call.source.is_health_check()
             && reaches_one_service_of_stack()
             && HealthCommand::for_service(service, stack).is_some_and(|it| !it.has_alternative())
@@ -158,8 +164,9 @@ fn awaited<'a>(
     context.calls_of(service).iter().filter(is_awaited).collect::<Vec<_>>().into_iter()
 }
 
-/// Whether the service is one of several members of a cluster.
+/// Whether the service is one of several members of a cluster, such as one of three that run etcd.
 fn is_member(service: &Named<Service>, stack: &Stack) -> bool {
+    // `Keeper` is an application that stores user data, such as MinIO.
     let Some(own) = recognized_image(service)
         .filter(|it| matches!(it.product.kind, Kind::Database | Kind::Quorum | Kind::Keeper))
     else {
@@ -168,10 +175,13 @@ fn is_member(service: &Named<Service>, stack: &Stack) -> bool {
 
     let words = || service.command.iter().chain(&service.entrypoint).flatten();
     let values = service.environment.iter().filter_map(|it| it.value.as_ref());
+    // Elasticsearch forms no cluster with `discovery.type: single-node`.
     if values.chain(words()).any(|it| it.value.contains("single-node")) {
         return false;
     }
 
+    // The members are the replicas of this service, or several services with the same program. Only those with a health
+    // check count, because Swarm publishes the name of any other as soon as it starts.
     let is_same = |other: &&Named<Service>| {
         recognized_image(other).is_some_and(|it| it.product.names == own.product.names)
             && other.healthcheck.is_some()

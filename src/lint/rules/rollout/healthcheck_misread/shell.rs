@@ -15,8 +15,10 @@ const OPERATORS: &[&str] = &["||", "&&", "|"];
 /// Programs that accept shell operators as ordinary arguments.
 const COMPARE: &[&str] = &["[", "expr", "grep", "test"];
 
-/// Returns the first argument that needs a shell, and the shell syntax in it.
+/// Returns the first argument of a `CMD` health check that needs a shell, and the shell syntax in it, such as `||` in
+/// `[CMD, curl, localhost, "||", exit, "1"]`.
 pub(super) fn sign<'a>(program: &Text, arguments: &'a [Text]) -> Option<(&'a Text, &'a str)> {
+    // Programs such as `test` and `grep` accept operators as ordinary arguments.
     if COMPARE.contains(&program.value.as_str()) {
         return None;
     }
@@ -27,7 +29,7 @@ pub(super) fn sign<'a>(program: &Text, arguments: &'a [Text]) -> Option<(&'a Tex
         let sign = match argument.value.as_str() {
             word if OPERATORS.contains(&word) => word,
             _ if has_shell => return None,
-            word if exits(word) => "||",
+            word if contains_or_exit(word) => "||",
             word if word.contains("$(") => "$(…)",
             word if is_redirection(word) => word,
             _ => return None,
@@ -38,10 +40,10 @@ pub(super) fn sign<'a>(program: &Text, arguments: &'a [Text]) -> Option<(&'a Tex
 
 /// Returns whether a word is `||`, `&&` or `|`, or contains `|| exit`.
 pub(super) fn is_operator(word: &str) -> bool {
-    OPERATORS.contains(&word) || exits(word)
+    OPERATORS.contains(&word) || contains_or_exit(word)
 }
 
-fn exits(word: &str) -> bool {
+fn contains_or_exit(word: &str) -> bool {
     word.split_once("||").is_some_and(|(_, rest)| rest.trim_start().starts_with("exit"))
 }
 
@@ -73,6 +75,6 @@ pub(super) fn as_text(
 fn needs_no_quotes(word: &str) -> bool {
     let is_safe = |c: char| c.is_ascii_alphanumeric() || "-_./:=@%+,".contains(c);
     let is_plain = |it: &str| !it.is_empty() && it.chars().all(is_safe);
-    let is_line = exits(word) && word.replace("||", "").split_whitespace().all(is_plain);
+    let is_line = contains_or_exit(word) && word.replace("||", "").split_whitespace().all(is_plain);
     is_line || OPERATORS.contains(&word) || is_redirection(word) || is_plain(word)
 }

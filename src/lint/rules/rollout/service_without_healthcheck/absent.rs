@@ -14,7 +14,9 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::lifetime::restarts_on_failure;
 
+/// Reports a service without a health check, if its updates need one to tell whether a new task works.
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    // A job has no rolling update, and the image can bring its own check.
     if service.healthcheck.is_some()
         || may_be_job(service)
         || stack.images.health_check(service).is_some()
@@ -23,10 +25,11 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
     }
 
     let Some(image) = resolved_image_text(service) else { return };
-    // With a single replica, the old task stops first, so the health of the new one does not
-    // matter.
+    // With several replicas, Swarm goes on to the next once a new task is healthy. If their number is unknown, an
+    // `update_config` suggests several.
     let is_rolling =
         known_replica_count(service).map_or(update_config_of(service).is_some(), |it| it > 1);
+    // Swarm's DNS lists only healthy tasks, so a check could keep tasks that look for each other from starting.
     if (relies_on_health(service) || is_rolling) && !looks_for_peers(service, image) {
         report(service, image, stack, context);
     }
@@ -57,6 +60,7 @@ fn report(service: &Named<Service>, image: &Text, stack: &Stack, context: &mut R
     // People rarely write a check for a program that is not theirs.
     let is_stock = stack.images.dockerfile(service).is_none()
         && (is_official(image) || recognized_image(service).is_some());
+    // A warning needs `start-first` or a rollback that relies on the check, and proof that the image has none.
     let is_minor = !relies_on_health(service) || is_stock || !image_has_none;
 
     let finding = context
