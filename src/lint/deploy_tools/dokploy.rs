@@ -10,11 +10,12 @@ use crate::deploy_tools::{ToolLoader, tree};
 /// The network through which the Traefik of Dokploy reaches services.
 pub const NETWORK: &str = "dokploy-network";
 
+/// Loads a stack as Dokploy passes it to Docker, after it has parsed and rewritten the file.
 pub(super) fn load(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stack {
     let mut documents = parse_files(sources, input.files, input.environment);
     for (source, document) in &mut documents {
         let text = &sources.get(*source).text;
-        // In YAML 1.2, a leading zero does not make a number octal.
+        // Dokploy reads YAML 1.2, in which a leading zero does not make a number octal: `mode: 0400` is 400.
         tree::for_each_scalar(&mut document.root, &mut |node| {
             let written = text.get(node.span().range());
             if let (Value::Int(number), Some(Ok(decimal))) =
@@ -27,6 +28,8 @@ pub(super) fn load(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stac
 
     let mut stack = stack::load_documents(sources, input, documents, None);
     declare_network(&mut stack);
+    // For a service with a domain, Dokploy adds a network and the label `traefik.swarm.network`. The rules must know
+    // that, because the file doesn't show it.
     stack.tool.adds_networks = true;
     stack.tool.adding_swarm_label = Some("Dokploy");
     stack

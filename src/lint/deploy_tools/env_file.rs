@@ -105,7 +105,10 @@ impl EnvFile {
         self.values_with_unset(lookup, |_| false)
     }
 
-    /// Like [`Self::values`]. A variable that `lookup` does not know has no value if it `is_unset`.
+    /// Returns each assignment of this env file that has a value, with the variables in that value expanded.
+    ///
+    /// `lookup` gets the name of a variable and its value in the earlier lines, and returns the value to use. If it has
+    /// none, `is_unset` decides whether `${A:-x}` becomes `x`, or stays as it is written because `A` is unknown.
     pub(super) fn values_with_unset(
         &self,
         lookup: impl Fn(&str, Option<&String>) -> Option<String>,
@@ -113,6 +116,7 @@ impl EnvFile {
     ) -> Vec<(&EnvAssignment, String)> {
         let mut earlier = BTreeMap::new();
         let mut found = Vec::new();
+        // This limits the inserted bytes, since repeated lines such as `A=$A$A` grow exponentially.
         let mut budget = MAX_INSERTED;
 
         for assignment in &self.assignments {
@@ -247,7 +251,11 @@ pub(super) fn check_name(name: &str) -> Result<(), &'static str> {
     }
 }
 
-/// Reads from the quote at the start of `text` to the closing one, if there is one.
+/// Reads the quoted value of a Compose env file at the start of `text`. Returns it with the text after the closing
+/// quote, or `None` if the quote is never closed.
+///
+/// Variables in the result are expanded later, so a literal dollar sign is written as `$$`. In single quotes, every `$`
+/// is literal, and a backslash escapes only the quote.
 fn quoted(text: &str) -> Option<(String, &str)> {
     let mut value = String::new();
     let mut characters = text.chars();

@@ -24,6 +24,7 @@ pub fn unread_parts(text: &str) -> Vec<&str> {
         let Range { start, mut end } = first.range;
         let before = text[..start].trim_end_matches([' ', '\t', '\u{feff}']);
         let starts_line = before.is_empty() || before.ends_with('\n');
+        // Skip a later branch or a macro up to its end tag. Tags inside a value are handled below.
         if starts_line && matches!(first.keyword, "elif" | "else" | "macro") {
             end = end_of_block(&mut tags).unwrap_or(end);
         }
@@ -33,32 +34,37 @@ pub fn unread_parts(text: &str) -> Vec<&str> {
         while let Some(next) = tags.next_if(|it| it.range.start < line_end) {
             end = next.range.end;
         }
+        // A tag that starts its line takes the rest of that line with it. After a key, only the text from the first tag
+        // to the last is skipped.
         parts.push(&text[start..if starts_line { end.max(line_end) } else { end }]);
     }
     parts
 }
 
-/// Whether a template has statements, and none of them adds or removes a key or a list item. That holds for `raw`, and for
-/// blocks that start and end in one value.
+/// Whether a Jinja template has statements, and none of them adds or removes a key or a list item. That holds for
+/// `raw`, and for blocks that start and end in one value, as in `replicas: {% if large %}6{% else %}1{% endif %}`.
 pub fn is_structure_fixed(text: &str) -> bool {
     let mut statements = tags(text);
+    // A tag without a keyword is a comment.
     statements.retain(|it| !it.keyword.is_empty());
 
     let mut open_blocks = 0_usize;
-    let mut line_start = 0;
+    let mut previous_line_start = 0;
     for tag in statements.iter().filter(|it| !matches!(it.keyword, "raw" | "endraw")) {
         let start = text[..tag.range.start].rfind('\n').map_or(0, |it| it + 1);
         let before = &text[start..tag.range.start];
         let is_in_value = before.contains(": ") || before.trim_start().starts_with("- ");
-        if !is_in_value || (open_blocks > 0 && start != line_start) {
+        let block_spans_lines = open_blocks > 0 && start != previous_line_start;
+        if !is_in_value || block_spans_lines {
             return false;
         }
 
-        line_start = start;
+        previous_line_start = start;
         match tag.keyword {
             "if" | "for" => open_blocks += 1,
             "endif" | "endfor" => open_blocks = open_blocks.saturating_sub(1),
             "elif" | "else" => {}
+            // Any other statement, such as `include`, could print anything.
             _ => return false,
         }
     }
@@ -87,9 +93,12 @@ fn end_of_block<'t>(tags: &mut impl Iterator<Item = Tag<'t>>) -> Option<usize> {
     None
 }
 
+/// Finds the statements (`{% … %}`) and comments (`{# … #}`) of a Jinja template, in order. A comment has an empty
+/// keyword. The search ends at a tag that is never closed.
 fn tags(text: &str) -> Vec<Tag<'_>> {
     let mut tags: Vec<Tag> = Vec::new();
     for (start, _) in text.match_indices('{') {
+        // A brace inside the previous tag starts no new one.
         if tags.last().is_some_and(|it| start < it.range.end) {
             continue;
         }
@@ -97,7 +106,7 @@ fn tags(text: &str) -> Vec<Tag<'_>> {
         let rest = &text[start..];
         let (keyword, closer) = match keyword(rest) {
             Some(keyword) => (keyword, "%}"),
-            // The shell has `${#list}`.
+            // `${#list}` is shell syntax, not the start of a comment.
             None if rest.starts_with("{#") && !text[..start].ends_with('$') => ("", "#}"),
             None => continue,
         };

@@ -89,17 +89,23 @@ impl EnvLoadings {
         self.0.push(loading);
     }
 
-    /// Combines two ways through a deploy. An absent file that only one loads is optional if the script tests whether it
-    /// exists, and otherwise conditional.
+    /// Combines the env files that two paths through a deploy script load, such as the branches of an `if`.
+    ///
+    /// A file that the repository lacks (`Absent`) and that only one path loads becomes optional if the script tests
+    /// whether it exists, as in `[ -f .env ] && . .env`. Otherwise it becomes conditional.
     pub fn merge(&mut self, other: &Self) {
-        let certain =
+        let count_not_optional =
             |all: &Self| all.0.iter().filter(|it| it.need() != FileNeed::Optional).count();
         let own = std::mem::take(self);
-        // The way that loads more files shows their order.
-        let (fuller, rest) =
-            if certain(other) > certain(&own) { (other, &own) } else { (&own, other) };
+        // The path that loads more files decides their order.
+        let (fuller, rest) = if count_not_optional(other) > count_not_optional(&own) {
+            (other, &own)
+        } else {
+            (&own, other)
+        };
         let only_in_rest: Vec<_> =
             rest.0.iter().filter(|it| fuller.counterpart(it).is_none()).collect();
+        // If one path loads `prod.env` and the other `test.env`, we can't tell which values the deploy gets.
         let has_rival_files = only_in_rest.iter().any(|it| matches!(it, EnvLoading::Present(_)));
 
         let of_fuller = fuller.0.iter().map(|it| (it, rest.counterpart(it)));
@@ -107,6 +113,7 @@ impl EnvLoadings {
         {
             let mut merged = loading.clone();
             match (&mut merged, counterpart) {
+                // Both paths load it. The greater `FileNeed` is the less certain one.
                 (EnvLoading::Absent { need, .. }, Some(same)) => *need = same.need().max(*need),
                 (EnvLoading::Absent { need, .. }, None) => {
                     *need = match need {

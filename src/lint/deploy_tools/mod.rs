@@ -287,7 +287,9 @@ impl DeployMethod {
         self.swarm = swarm;
         self.ci_secrets.append(&mut other.ci_secrets);
         self.removed_stacks = removed_stacks;
+        // Prefer a removal that doesn't wait for the networks to disappear, since that one endangers the deploy.
         self.removal = removals.map(|(own, other)| if own.waits { other } else { own });
+        // The flags and variables of a lower-ranked method are ignored.
         if rank(other.tool) == rank(self.tool) {
             self.fresh_values.retain(|name, _| other.fresh_values.contains_key(name));
             self.computed_variables.retain(|name| other.computed_variables.contains(name));

@@ -27,23 +27,30 @@ pub struct RefusedCommand {
 }
 
 impl RefusedCommand {
-    /// Describes the command in the one-based `line` of a script with this `text`.
+    /// Describes a `docker stack deploy` that Docker refuses, in the one-based `line` of a script with this `text`.
+    ///
+    /// A report quotes the excerpt that is built here. The script can have secrets anywhere, so the excerpt has only
+    /// the command up to its mistake, and an ignore comment directly above it. Blank lines and spaces replace what
+    /// comes before, which keeps the line and the column.
     pub fn new(script: PathBuf, text: &str, line: usize, refusal: CommandRefusal) -> Self {
         let index = line.saturating_sub(1);
-        let is_ignore_comment = |line: &&str| line.trim_start().starts_with("# swarm-plan:");
+        let is_ignore_comment = |line: &str| line.trim_start().starts_with("# swarm-plan:");
         let mut excerpt = String::new();
         for (at, earlier) in text.lines().take(index).enumerate() {
-            excerpt.extend(Some(earlier).filter(|it| at + 1 == index && is_ignore_comment(it)));
+            if at + 1 == index && is_ignore_comment(earlier) {
+                excerpt.push_str(earlier);
+            }
             excerpt.push('\n');
         }
 
         let written = text.lines().nth(index).unwrap_or_default();
         let subcommand = ["stack deploy", "stack up"].iter().find_map(|it| find(written, it, 0));
         let subcommand = subcommand.unwrap_or_default();
+        // Mark the word that Docker refuses, or else the subcommand.
         let mistake = refusal.word().and_then(|it| find(written, it, subcommand.end));
         let marked = mistake.unwrap_or(subcommand.clone());
 
-        // An assignment or a wrapper before the command can have a password.
+        // Start at `docker`, because an assignment or a wrapper before it can have a password.
         let before = &written[..subcommand.start];
         let start = before.trim_suffix("docker ").len();
         excerpt.push_str(&" ".repeat(written[..start].chars().count()));

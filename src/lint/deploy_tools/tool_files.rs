@@ -94,22 +94,26 @@ impl Files for ComposeEnvFiles<'_> {
     }
 }
 
-/// Removes `export`, quotes and trailing comments, and interpolates variables. Lines keep their numbers,
-/// so a line break in a value is written as `\n`.
+/// Translates an env file from the syntax of Compose into that of Docker: removes `export`, quotes and trailing
+/// comments, and interpolates variables. Lines keep their numbers, so a line break in a value is written as `\n`.
 fn translate(text: &str, environment: &Environment) -> String {
     let file = env_file::parse(text);
     let mut lines: Vec<String> = vec![String::new(); text.split(['\n', '\r']).count()];
+    // A line that cannot be parsed goes to Docker's parser as it is.
     for it in &file.given_up {
         text[it.range.clone()].clone_into(&mut lines[it.line - 1]);
     }
+    // A bare `NAME` has no value to translate.
     for it in file.assignments.iter().filter(|it| it.text.is_none()) {
         lines[it.line - 1].clone_from(&it.name);
     }
 
-    let is_closed = !environment.unknown().variables && !environment.given().others;
-    // As in a stack file, a default is the likeliest value of a variable that may be set.
+    let knows_all_variables = !environment.unknown().variables && !environment.given().others;
+    // A variable without a value stays unexpanded if the deploy is known to set it, or might. In the latter case, a
+    // default as in `${A:-x}` is used anyway, because it is the likeliest value.
     let is_unset = |it: &VariableReference| {
-        !environment.given().names.contains(it.name) && (is_closed || it.operator.ends_with('-'))
+        !environment.given().names.contains(it.name)
+            && (knows_all_variables || it.operator.ends_with('-'))
     };
     let lookup = |name: &str, earlier: Option<&String>| environment.get(name).or(earlier).cloned();
     for (it, value) in file.values_with_unset(lookup, is_unset) {

@@ -81,7 +81,11 @@ impl<'a> ComposeConfigPrinter<'a> {
         }
     }
 
-    /// Rewrites the modes of a service's secrets and configs, and adds their sections and names to `used`.
+    /// Handles the `secrets` and `configs` of a service as `docker compose config` does. `path` is the service's path
+    /// for messages, such as `services.web`.
+    ///
+    /// Compose prints only the objects that a service uses, so each is added to `used`, as in `("secrets", "token")`.
+    /// It prints a `mode` as a string, which Docker refuses, so that is recorded and turned into a number.
     fn object_references(
         &mut self,
         service: &mut Node,
@@ -171,12 +175,18 @@ impl<'a> ComposeConfigPrinter<'a> {
         }
     }
 
+    /// Records the parts of a service's ports that Docker refuses in the output of `docker compose config`. `path` is
+    /// the service's path for messages, such as `services.web`.
+    ///
+    /// Compose prints `127.0.0.1:8080:80` with `published: "8080"` and `host_ip`. Docker wants a number for the first,
+    /// and doesn't know the second.
     fn ports(&mut self, service: &mut Node, path: &str) {
         for (index, port) in tree::items_mut(service, "ports").iter_mut().enumerate() {
             let path = format!("{path}.ports.{index}");
             let parts = if port.as_text().is_some() { short_port(port) } else { long_port(port) };
 
             if let Some(span) = parts.published {
+                // If the port has an unknown variable, we can't be sure that it is a range.
                 let form = if parts.is_range && !port.place.is_unset() {
                     ComposeForm::PublishedRange
                 } else {
@@ -204,7 +214,8 @@ impl<'a> ComposeConfigPrinter<'a> {
         }
     }
 
-    /// Reduces the long form of `env_file` to a path, and drops optional files that do not exist.
+    /// Reduces each item of `env_file` such as `{path: web.env, required: false}` to its path, since Docker's loader
+    /// takes only paths. Optional files that do not exist are dropped, as Compose skips them.
     fn env_files(&self, service: &mut Node) {
         let Some(Value::List(items)) =
             tree::get_mut(service, &["env_file"]).map(|it| &mut it.value)
@@ -219,11 +230,13 @@ impl<'a> ComposeConfigPrinter<'a> {
             *item = path;
 
             let absolute = self.input.working_dir.join(item.as_text().unwrap_or_default());
+            // Other env files are translated from the syntax of Compose when they are read. A raw one must not be.
             if is_raw {
                 self.raw_env_files.borrow_mut().insert(normalize_path(&absolute));
             }
             let required = required.and_then(|it| Cast::Boolean.read(&it).ok());
-            required != Some(Scalar::Boolean(false)) || self.input.disk.size(&absolute).is_ok()
+            let is_required = required != Some(Scalar::Boolean(false));
+            is_required || self.input.disk.size(&absolute).is_ok()
         });
     }
 
@@ -252,14 +265,17 @@ struct PortParts {
     is_range: bool,
 }
 
-/// Finds the parts of a port in the short form, and removes its address.
+/// Finds the parts of a port such as `127.0.0.1:8080:80` that Docker refuses in the output of Compose. The caller
+/// reports them, so the address is removed from `port`.
 fn short_port(port: &mut Node) -> PortParts {
     let fields: Vec<&str> = port.as_text().unwrap_or_default().rsplitn(3, ':').collect();
+    // A port without a colon, such as `80`, has neither an address nor a published number.
     let [target, published, ..] = fields[..] else { return PortParts::default() };
     let parts = PortParts {
         address: (fields.len() == 3).then(|| port.span()),
+        // `127.0.0.1::80` has no published number. `${PORT}:80` has one, even if its value is unknown.
         published: (!published.is_empty() || port.place.is_unset()).then(|| port.span()),
-        // Compose expands two ranges to single ports.
+        // Compose expands `8080-8081:80-81` to single ports, but keeps the range of `8080-8081:80`.
         is_range: published.contains('-') && !target.contains('-'),
     };
 
@@ -271,9 +287,12 @@ fn short_port(port: &mut Node) -> PortParts {
     parts
 }
 
-/// Finds the parts of a port in the long form. Adds the defaults, and removes address and range.
+/// Finds the parts of a port such as `{target: 80, published: 8080-8081, host_ip: 127.0.0.1}` that Docker refuses in
+/// the output of Compose. The caller reports them, so `host_ip` is removed and a range is cut to its first number,
+/// which lets the rest of the stack be checked.
 fn long_port(port: &mut Node) -> PortParts {
     let place = port.place;
+    // Compose prints these keys even if the file leaves them out.
     for (key, default) in [("mode", "ingress"), ("protocol", "tcp")] {
         if port.get(key).is_none()
             && let Value::Map(map) = &mut port.value

@@ -15,6 +15,8 @@ pub(super) fn convert(root: &mut Node) {
     visit(root, &mut Vec::new());
 }
 
+/// Gives each scalar at or below `node` the type in which Compose prints it, such as a number for `replicas: "2"`.
+/// `path` has the keys that lead to `node`, with `[]` for an item of a list.
 fn visit<'n>(node: &'n mut Node, path: &mut Vec<&'n str>) {
     if node.as_list().is_none() && node.as_map().is_none() {
         return convert_scalar(node, path);

@@ -41,7 +41,10 @@ pub(in crate::deploy_tools) fn parse(text: &str) -> Option<Vec<InterpolationPart
     parse_nested(text, 0)
 }
 
-/// Splits text into literal parts and variables, inside `depth` others. Returns `None` for an invalid `${…}`.
+/// Splits text into literal parts and variables, as Compose does. Returns `None` for an invalid `${…}`.
+///
+/// `depth` is the number of variables around the text, such as 1 for the default in `${A:-${B}}`. It limits the
+/// recursion.
 fn parse_nested(mut text: &str, depth: usize) -> Option<Vec<InterpolationPart<'_>>> {
     let mut parts = Vec::new();
     while let Some((before, after)) = text.split_once('$') {
@@ -49,6 +52,7 @@ fn parse_nested(mut text: &str, depth: usize) -> Option<Vec<InterpolationPart<'_
         let (name, rest) = split_name(after);
 
         if after.starts_with('{') {
+            // If the braces are unbalanced, as in `${A:-{x}`, the variable ends at the last closing one.
             let end = closing_brace(after).or_else(|| after.rfind('}'))?;
             parts.push(InterpolationPart::Variable(parse_braced(&after[1..end], depth)?));
             text = &after[end + 1..];
@@ -145,7 +149,11 @@ pub(in crate::deploy_tools) fn escape(value: &str) -> String {
     value.replace('$', "$$")
 }
 
-/// Writes the parts as a text again, with the texts in `known` in place of their variables.
+/// Turns parsed `parts` back into text in the syntax of a Compose file, and replaces only the variables in `known`.
+/// With `HOST=db` in it, `${HOST}:${PORT}` becomes `db:${PORT}`.
+///
+/// The texts in `known` can themselves refer to `variables`. Those references stay, and are only evaluated to decide
+/// whether the `x` of `${HOST:-x}` or `${HOST:+x}` is the result.
 pub(in crate::deploy_tools) fn inline(
     parts: &[InterpolationPart],
     known: &ComposeVariables,

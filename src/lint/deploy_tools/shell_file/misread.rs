@@ -184,9 +184,12 @@ fn is_indented(line: &AssignmentLine, text: &str) -> bool {
     text[..line.name.start].rsplit('\n').next().is_some_and(|it| it.starts_with([' ', '\t']))
 }
 
-/// Explains why a variable has the value `real`, if that follows from a misreading of the `written` one.
+/// Explains why a line of an env file with the `written` value gives Docker the `real` one, if the deploy loads it
+/// without a shell's parsing, as `export $(cat .env)` does. Returns `None` if no known misreading explains it.
+///
+/// For example, `My shop` can arrive as `My`, `"shop"` with its quotes, and `${HOST}` unexpanded.
 fn difference(written: &str, real: &str) -> Option<Misreading> {
-    let bare = written.replace(['"', '\''], "");
+    let without_quotes = written.replace(['"', '\''], "");
     let is_cut = |text: &str| {
         !real.is_empty() && text.split_once([' ', '\t']).is_some_and(|(first, _)| first == real)
     };
@@ -194,16 +197,18 @@ fn difference(written: &str, real: &str) -> Option<Misreading> {
         after_dollar.starts_with(|first: char| first == '{' || first.is_ascii_uppercase())
     });
 
-    if is_cut(written) || is_cut(&bare) {
+    if is_cut(written) || is_cut(&without_quotes) {
         Some(Misreading::Split)
     } else if real == written && unquoted(written) != written {
         Some(Misreading::QuotesKept)
     } else {
-        let is_meant = has_reference
-            && (written.contains("${")
-                || (bare.starts_with('$') && bare.matches('$').count() == 1));
-        (is_meant && !written.starts_with('\'') && (real == written || real == bare))
-            .then_some(Misreading::NotExpanded)
+        // A `$` can also be a part of a password, so only `${NAME}` and a single leading `$NAME` count.
+        let is_clear_reference = written.contains("${")
+            || (without_quotes.starts_with('$') && without_quotes.matches('$').count() == 1);
+        // Single quotes ask for the literal text.
+        let is_meant_to_expand = has_reference && is_clear_reference && !written.starts_with('\'');
+        let arrives_unchanged = real == written || real == without_quotes;
+        (is_meant_to_expand && arrives_unchanged).then_some(Misreading::NotExpanded)
     }
 }
 
@@ -243,7 +248,10 @@ fn repair(line: &AssignmentLine, text: &str) -> Vec<(Range<usize>, String)> {
     ]
 }
 
-/// Whether a value has a credential. A misread password can look like a reference or a command, so its name suffices.
+/// Whether the value in a `line` of an env file may have a credential, so that reports must hide it. `text` is the
+/// whole file.
+///
+/// A name such as `DB_PASSWORD` is enough, because a misread password can look like a reference or a command.
 fn may_be_secret(line: &AssignmentLine, text: &str) -> bool {
     let name = text[line.name.clone()].trim_end();
     let value = unquoted(text[line.value.clone()].trim_start());
@@ -251,12 +259,14 @@ fn may_be_secret(line: &AssignmentLine, text: &str) -> bool {
         return false;
     }
 
+    // A connection string or JSON can have a password of its own, as in `Server=db;Password=…`.
     let has_secret_key = || {
         let pairs =
             value.split([';', '&', '?', ' ', ',']).filter_map(|it| it.split_once(['=', ':']));
         pairs.map(|(key, _)| key.trim_matches(['{', '"'])).any(secret::is_secret_name)
     };
     let is_url_with_login = || value.contains("://") && value.contains('@');
+    // `shapes` finds known formats such as tokens. A stray `$`, as in `pa$$word`, suggests a password or a hash.
     let looks_like_secret = || {
         !secret::shapes(value).is_empty() || is_url_with_login() || super::has_stray_dollar(value)
     };

@@ -53,8 +53,11 @@ struct Lines<'t> {
 impl Iterator for Lines<'_> {
     type Item = Result<AssignmentLine, SkippedEnvLine>;
 
+    /// Parses the next line of an env file as `NAME=value`, with an optional `export`. Blank lines and comments are
+    /// skipped, and a line without `=` is an error.
     fn next(&mut self) -> Option<Self::Item> {
         let line = self.advance()?;
+        // Without a space after it, `export` is the start of a name, as in `exports=1`.
         let exported = line.strip_prefix("export").filter(|it| it.starts_with([' ', '\t']));
         let rest = exported.map_or(line, str::trim_start);
         let name_start = self.end - rest.len();
@@ -154,20 +157,30 @@ fn array_length(text: &str) -> Option<usize> {
     (array == "()" || array.contains([' ', '\n', '"', '\'', '$'])).then_some(array.len())
 }
 
-/// Judges the `word` that a shell assigns, given the rest of its line.
+/// Returns how a shell misreads a line of an env file, or `None` if it reads the line as it is meant.
+///
+/// `word` is what the shell assigns, and `after` is the rest of the line without its comment. For `TITLE=My shop`, they
+/// are `My` and ` shop`.
 fn misreading(word: &str, after: &str) -> Option<Misreading> {
     let rest = after.trim_start();
 
     match after.chars().next() {
+        // The shell takes the whole value, but changes it, as in `A={"a":1}` or `A=pa$$word`.
         None if looks_like_json(word) => Some(Misreading::QuotesRemoved),
         None => has_stray_dollar(word).then_some(Misreading::Dollar),
+        // `A=f(x)` and a placeholder such as `A=<token>` are syntax errors.
         Some('(' | ')') => Some(Misreading::Syntax),
         Some('<' | '>') if after.ends_with(['<', '>']) => Some(Misreading::Syntax),
+        // `A=1; export A` is intended, but in `A=a;b` or `A=a&b`, the operator cuts the value off.
         Some(';') if is_command(&after[1..], word) => None,
         Some(it @ ('&' | ';' | '|' | '<' | '>')) => Some(Misreading::Operator(it)),
+        // In the remaining cases, a space ends the word. That is intended if shell code follows, as in `A=1 && run`,
+        // `A=1 B=2` or `A=1 docker ps`.
         _ if ["&&", "||", ";", "\\", "2>", ">"].iter().any(|it| rest.starts_with(it)) => None,
         _ if is_variable(rest) || rest.contains("docker ") => None,
         _ if word.is_empty() => Some(Misreading::SpaceAtEquals),
+        // `A=Shop <a@example.org>` and `A=Shop (EU)` are syntax errors. A parenthesis can be valid in quotes or after
+        // `$`.
         _ if rest.ends_with('>') || (rest.contains('(') && !rest.contains(['$', '"', '\''])) => {
             Some(Misreading::Syntax)
         }

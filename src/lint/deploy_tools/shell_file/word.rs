@@ -15,8 +15,11 @@ impl UnexpandedValue {
         Self(template::escape(value))
     }
 
-    /// Reads a word with quotes, escapes and simple references. Returns `None` for anything else, such as a
-    /// command substitution, `~` or `${NAME%suffix}`.
+    /// Translates the shell word after `NAME=` into the syntax of a Compose file, in which a literal dollar sign is
+    /// `$$`. For example, `"$HOST":'$5'` becomes `${HOST}:$$5`.
+    ///
+    /// Returns `None` for an unclosed quote, and for what that syntax can't express, such as an array, a command
+    /// substitution or `${NAME%suffix}`.
     pub fn of_word(word: &str) -> Option<Self> {
         let mut text = String::new();
         let mut pieces = ShellPieces::of(word);
@@ -24,6 +27,7 @@ impl UnexpandedValue {
         for piece in pieces.by_ref() {
             match piece.kind {
                 PieceKind::Bare('(') => return None,
+                // In an assignment, a shell expands `~` to a home directory at the start and after a colon.
                 PieceKind::Bare('~') if text.is_empty() || text.ends_with(':') => return None,
                 PieceKind::Expansion { is_quoted }
                     if is_plain_dollar(piece.text, &word[piece.at + 1..], is_quoted) =>
@@ -83,17 +87,23 @@ fn reference(expansion: &str) -> Option<String> {
     Some(format!("${{{name}{}}}", UnexpandedValue::of_word(argument)?.0))
 }
 
+/// Turns parsed `parts` back into text in the syntax of a Compose file, with the values of the variables that `lookup`
+/// knows. With only `HOST=db`, `${HOST}:${PORT}` becomes `db:${PORT}`.
+///
+/// Returns `None` if the result is too long, or cannot be written in that syntax.
 fn fill(parts: &[InterpolationPart], lookup: &dyn Fn(&str) -> Option<String>) -> Option<String> {
     let mut text = String::new();
     for part in parts {
         match part {
             InterpolationPart::Text(it) => text.push_str(&template::escape(it)),
             InterpolationPart::Variable(it) => match lookup(it.name) {
+                // The argument is the `x` of `${A:-x}` or `${A:+x}`.
                 Some(value) if it.uses_argument(Some(&value)) => {
                     text += &fill(&it.argument, lookup)?;
                 }
                 Some(value) => text += &template::escape(&value),
                 None => {
+                    // Braces cannot be escaped, so one in the argument could change where the `${…}` ends.
                     let argument =
                         fill(&it.argument, lookup).filter(|it| !it.contains(['{', '}']))?;
                     text.extend(["${", it.name, it.operator, &argument, "}"]);

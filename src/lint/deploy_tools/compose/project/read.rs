@@ -175,7 +175,11 @@ impl Reader<'_> {
         }
     }
 
-    /// Like [`Self::read`], for a Compose file with the variables `scope`. Returns the index of its document.
+    /// Reads and parses a Compose file that `include` or `extends` names in the node `written`. Returns its index in
+    /// the project's documents, or `None` after recording that it is unreadable or that the project has too many files.
+    ///
+    /// `scope` has the variables that apply to the file. An earlier document is reused only if it has the same ones,
+    /// because two included projects can share a file while each has its own `.env`.
     fn document(
         &mut self,
         path: &Path,
@@ -184,8 +188,9 @@ impl Reader<'_> {
     ) -> Option<usize> {
         let name = (self.request.shown)(path);
         let mut all = self.project.documents.iter().zip(&self.scopes);
-        let known = all
-            .position(|((source, _), own)| self.sources.get(*source).name == name && own == scope);
+        let known = all.position(|((source, _), its_scope)| {
+            self.sources.get(*source).name == name && its_scope == scope
+        });
         if known.is_some() || !self.has_room(self.scopes.len(), written) {
             return known;
         }
@@ -245,12 +250,16 @@ impl Reader<'_> {
         self.root(document).get("services").map_or_default(tree::entries)
     }
 
-    /// Follows the `extends` of each service of a file.
+    /// Follows the `extends` of each service of a file. Returns the services that each one inherits from, by its name.
+    ///
+    /// `included` names the services that an `include` has brought in, which can be extended too. Each `extends` is
+    /// also recorded as a place where Compose merges definitions.
     fn all_bases(
         &mut self,
         file: &LocatedDocument,
         included: &BTreeSet<String>,
     ) -> BTreeMap<String, Vec<ExtendedService>> {
+        // Copy the entries first, because following them can add documents to `self`.
         let mut extending = Vec::new();
         for Entry { key, node } in self.services(file.document) {
             let extends = node.as_map().and_then(|it| it.entry("extends"));
@@ -328,24 +337,30 @@ impl Reader<'_> {
         Some(path)
     }
 
-    /// Returns the variables of an included project. Those in `outer` win over its env files.
+    /// Returns the variables of a project that `include` brings in: those of the including project (`outer`), and those
+    /// of its own `env_files`. Each file comes with the node that names it.
     fn scope(
         &mut self,
         outer: &Rc<ComposeVariables>,
         env_files: &[(PathBuf, &Node)],
     ) -> Rc<ComposeVariables> {
         let environment = self.request.environment;
+        // An env file overrides neither an outer variable nor one that is set at deploy time.
         let is_set =
             |name: &str| outer.contains_key(name) || environment.given().names.contains(name);
         let mut scope = Rc::clone(outer);
         for (path, written) in env_files {
             let Some(source) = self.read(path, written) else { continue };
             let own = Rc::make_mut(&mut scope);
-            let is_open = environment.unknown().variables;
-            if let Err(reason) = variables::assign(self.sources, source, own, &is_set, is_open) {
+            let deploy_may_set_others = environment.unknown().variables;
+            if let Err(reason) =
+                variables::assign(self.sources, source, own, &is_set, deploy_may_set_others)
+            {
                 self.give_up(reason);
             }
         }
+        // If nothing was added, return the same `Rc`: `load` compares pointers to see whether any project has variables
+        // of its own.
         if scope == *outer { Rc::clone(outer) } else { scope }
     }
 

@@ -40,13 +40,15 @@ struct Trees<'a> {
 }
 
 impl Trees<'_> {
-    /// Merges files in their order, each after the projects that it includes.
+    /// Merges the files of a Compose project into one tree. They apply in their order, each after the projects in its
+    /// `include`.
     fn merge(&self, parts: &[ProjectFile]) -> Node {
         let place = parts.first().map(|it| self.roots[it.file.document].place);
         let mut merged = Node::new(Value::Map(Map::default()), place.unwrap_or_default());
         for part in parts {
             for project in &part.includes {
                 let mut included = self.merge(project);
+                // An included project adds its services and objects, but not the keys about its own file.
                 tree::retain(&mut included, |Entry { key, .. }| {
                     !matches!(&*key.text, "name" | "version") && !key.text.starts_with("x-")
                 });
@@ -54,6 +56,7 @@ impl Trees<'_> {
             }
 
             let root = self.resolved_root(part, &merged);
+            // A file that is not a mapping has no keys to contribute.
             if root.as_map().is_some() {
                 self.rules.merge("", &mut merged, root);
             }
@@ -110,7 +113,9 @@ impl PathStyle<'_> {
         self.variables.map_or_else(|| text.to_owned(), |it| template::value(text, it))
     }
 
-    /// Rewrites the relative paths of the configs, secrets and volumes of a file in `directory`.
+    /// Rewrites the relative paths of the configs, secrets and volumes of a file in `directory`, so that they still
+    /// lead to the same place in the merged tree. In a file that is included from `db/`, `file: ./my.cnf` becomes
+    /// `file: ./db/my.cnf`.
     fn rebase_objects(&self, root: &mut Node, directory: &Path) {
         for section in ["configs", "secrets"] {
             for object in tree::get_mut(root, &[section]).into_iter().flat_map(tree::entries_mut) {
@@ -129,8 +134,10 @@ impl PathStyle<'_> {
                 && let Some(device) = tree::get_mut(&mut volume.node, &["driver_opts", "device"])
                 && let Some(path) = self.relative_path(device)
             {
+                // A `$` in the name of the directory must not be taken for a variable.
                 let directory = self.escape(&directory.to_string_lossy());
                 let joined = Path::new(&directory).join(path);
+                // A variable can stand for several components, so `${DIR}/..` must not be simplified.
                 let joined = if path.contains('$') { joined } else { normalize_path(&joined) };
                 tree::set_text(device, joined.to_string_lossy().into_owned());
             }
