@@ -5,7 +5,10 @@
 
 use std::borrow::Cow;
 
-/// Escapes one character of each workflow command, except in the lines that `is_allowed` accepts.
+/// Escapes one character of each workflow command, so that a CI runner doesn't obey text from a user's files in its
+/// log. The lines that `is_allowed` accepts, such as our own annotations, stay as they are.
+///
+/// GitHub Actions obeys `::name::` at the start of a line and `##[name]` anywhere. Azure Pipelines obeys `##vso[name]`.
 pub(super) fn defused(text: &str, is_allowed: impl Fn(&str) -> bool) -> Cow<'_, str> {
     if !text.contains("::") && !text.contains("##") {
         return Cow::Borrowed(text);

@@ -89,21 +89,26 @@ pub struct ConfidentialValues<'a> {
 }
 
 impl<'a> ConfidentialValues<'a> {
-    /// Finds the confidential values of a stack that was loaded from `sources` with `environment`.
+    /// Finds the values of a stack that its author must not learn from a report: secret variables, and the content of
+    /// files outside the repository. The stack was loaded from `sources` with `environment`.
     pub fn new(stack: &Stack, sources: &'a Sources, environment: &'a Environment) -> Self {
         let outside = sources.all().filter(|(_, it)| is_outside(&it.text)).map(|(id, _)| id);
+        // A script can copy a secret to a variable with a harmless name, so secrets are also recognized by their
+        // values. That needs a distinctive value, since one such as `postgres` also occurs by chance.
         let mut values = with_outside(|it| it.values.clone());
         let credentials = environment.credentials().iter().filter(|it| is_distinctive(it));
         values.extend(credentials.take(MAX_TRACED).cloned());
         let strings = FxHashSet::default();
         let mut found = Self { sources, environment, outside: outside.collect(), strings, values };
 
-        let is_hidden = |used: &&VariableUse| {
+        // A variable that is unset, or whose value only the deploy knows, has put no secret into the stack.
+        let inserts_secret = |used: &&VariableUse| {
             used.is_set
                 && !stack.unknown_variables.contains(&used.name)
                 && found.has_variable(&used.name)
         };
-        found.strings = stack.variables.iter().filter(is_hidden).map(|it| it.place.span).collect();
+        found.strings =
+            stack.variables.iter().filter(inserts_secret).map(|it| it.place.span).collect();
         found
     }
 

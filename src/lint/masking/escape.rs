@@ -46,8 +46,11 @@ pub fn write_json(out: &mut dyn io::Write, value: &impl Serialize) -> io::Result
 struct ControlEscaper<'a>(&'a mut dyn io::Write);
 
 impl io::Write for ControlEscaper<'_> {
+    /// Passes JSON on with the control characters U+007F to U+009F escaped. JSON allows them, but a terminal could obey
+    /// them.
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         let mut done = 0;
+        // In UTF-8, U+007F is the byte `7f`, and U+0080 to U+009F are `c2` followed by their number.
         for at in memchr::memchr2_iter(0x7f, 0xc2, bytes) {
             let (number, length) = match bytes[at..] {
                 [0x7f, ..] => (0x7f, 1),

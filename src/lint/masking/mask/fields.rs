@@ -53,8 +53,11 @@ impl Mask {
         })
     }
 
-    /// Masks a running value of `environment` whose `text` a commit has, except for what its variables have supplied. Of
-    /// that, the `unchanged` ranges are masked as they are on the new side, and the `private` ones are hidden.
+    /// Masks the old value of a variable of a running service. A report can show such a `text` as far as a commit
+    /// explains it, as `redis://:${PASSWORD}@cache` explains all but the password.
+    ///
+    /// The byte ranges are the parts that variables have supplied. The `unchanged` ones are also in the new value, and
+    /// are masked as they are there. The `private` ones, whose variable has changed or left the field, are hidden.
     pub fn committed(
         &self,
         place: FieldPlace,
@@ -66,6 +69,7 @@ impl Mask {
         if !self.is_on {
             return text.to_owned();
         }
+        // A value from an env file outside the repository is hidden completely.
         if self.is_outside(text) {
             return MASK.to_owned();
         }
@@ -115,11 +119,13 @@ impl Mask {
         matcher::starred(text, self.secrets_in(text, kind)).into_owned()
     }
 
-    /// Passes each string in the `value` of the field at `path` through `rewrite`.
+    /// Masks each string in the `value` of a spec's field with `rewrite`, which also gets the byte ranges that look
+    /// like secrets there. `path` is the field's path in the Engine API, and `name` is that of its variable or label.
     fn rewritten(&self, path: &str, name: &str, value: &Value, rewrite: Rewrite) -> Value {
         match value {
             _ if !self.is_on => value.clone(),
             Value::String(text) => rewrite(path, text, leaks(path, name, text)).into(),
+            // The words of a command are judged together, since `--password` makes the next one a secret.
             Value::Array(items) if is_command(path) => {
                 let words: Vec<&str> =
                     items.iter().map(|it| it.as_str().unwrap_or_default()).collect();
@@ -133,6 +139,7 @@ impl Mask {
                 items.iter().map(|it| self.rewritten(path, name, it, rewrite)).collect()
             }
             Value::Object(map) => {
+                // The kind of a value is recognized by parts of its path such as `Labels[`, hence the bracket.
                 let entry = |(key, it): (&String, &Value)| {
                     (self.redact(key), self.rewritten(&format!("{path}.{key}["), key, it, rewrite))
                 };
@@ -147,13 +154,14 @@ impl Mask {
         with_short_masks(&self.starred_prose(text))
     }
 
-    /// Like [`Self::prose`], with a star for each hidden character, as [`Self::value`] has.
+    /// Masks a sentence that a person wrote, such as the subject of a commit, with one star for each hidden character.
     pub fn starred_prose(&self, text: &str) -> String {
         if !self.is_on {
             return text.to_owned();
         }
 
-        // In "secrets: rotate the password", an ordinary word follows the name of a secret.
+        // `suspects` finds any word after the name of a secret, even `rotate` in "secrets: rotate the password". Hide
+        // it only if it follows `=`, or is no ordinary word. The first letter of an ordinary word can be a capital.
         let is_credential = |range: &Range<usize>| {
             let is_assigned = text[..range.start].trim_end_matches(['"', '\'']).ends_with('=');
             let word = text[range.clone()].trim_end_matches(['.', ')']);
@@ -189,6 +197,8 @@ fn leaks_in_words(words: &[&str]) -> Vec<Vec<Range<usize>>> {
     ranges
 }
 
+/// Returns the byte ranges that look like secrets in the `text` of a spec's field. `path` is the field's path in the
+/// Engine API, and `name` is that of its variable, label or option.
 fn leaks(path: &str, name: &str, text: &str) -> Vec<Range<usize>> {
     let context = if path.contains("Env[") {
         Context::Environment
@@ -200,6 +210,7 @@ fn leaks(path: &str, name: &str, text: &str) -> Vec<Range<usize>> {
         Context::Other
     };
 
+    // Formats such as tokens are recognized anywhere. A variable, label or option can also be secret by its name.
     let mut ranges = secret::shapes(text);
     if context == Context::Environment {
         ranges.extend(secret::in_variable(name, text));

@@ -54,10 +54,13 @@ pub(super) fn add_forms(text: &str, forms: &mut BTreeSet<String>) {
     }
 }
 
-/// Returns what Docker makes of a secret with `$`, and the pieces that a message can name, for example as
-/// a variable. A real variable in the secret, and the scheme of a hash, are no pieces.
+/// Returns the texts that could reveal a secret with `$` in a message, after Docker has interpolated it.
+///
+/// Docker reads the password `ab$Xy7z` as `ab` and a variable, so a message about an unset variable would show `Xy7z`.
+/// The result has such pieces, and the whole secret as Docker reads it.
 fn interpolated_forms(secret: &str) -> Vec<String> {
     let substitution = interpolation::substitute(secret, &|_| None);
+    // A variable that is meant as one, such as `${DB_HOST}`, stays readable. A stray one is a part of the password.
     let stray: FxHashSet<usize> =
         secret::stray_variables(secret, 0..secret.len()).map(|it| it.start).collect();
     let real = substitution.uses.iter().filter(|it| !stray.contains(&it.range.start));
@@ -65,9 +68,11 @@ fn interpolated_forms(secret: &str) -> Vec<String> {
         real.map(|it| it.written.as_str()).filter(|it| !looks_like_password(it)).collect();
 
     let is_separator = |c: char| !c.is_alphanumeric() && c != '_';
+    // The scheme of a hash, such as the `2y` of `$2y$10$…`, is no secret either.
     let hashes = secret::HASH_PREFIXES.iter().filter_map(|it| secret.find(it));
     public.extend(hashes.filter_map(|at| secret[at + 1..].split(is_separator).next()));
 
+    // A short piece of lowercase letters would also match ordinary words.
     let is_distinct = |it: &&str| it.len() >= BEGINNING || !it.bytes().all(is_plain);
     let pieces = secret.split(is_separator).filter(is_distinct).filter(|it| !public.contains(it));
     let mut forms: Vec<String> = pieces.map(str::to_owned).collect();

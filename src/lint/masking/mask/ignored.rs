@@ -32,7 +32,10 @@ impl IgnoredValues {
         self.shown.extend([piece.to_owned(), piece.to_ascii_lowercase()]);
     }
 
-    /// Returns the byte ranges of a `report` that are to be hidden.
+    /// Returns the byte ranges of a finished `report` that quote values of env files that Git ignores, and so must be
+    /// hidden. Those files are `loaded` by a deploy script, or `named` by the user.
+    ///
+    /// Text that is `public` anyway stays readable, and so do the pieces of images and hosts in `self.shown`.
     pub(super) fn find(&self, report: &str, public: &mut PublicText) -> Vec<Range<usize>> {
         let mut found = self.loaded.find(report, TextKind::Report, public);
         found.extend(self.named.find(report, TextKind::Report, public));
@@ -42,8 +45,10 @@ impl IgnoredValues {
 
         let finder = searcher(&self.shown, MultiSearchMode::Longest);
         let shown = finder.iter().flat_map(|it| it.find_iter(report));
+        // The image `example` doesn't make that word readable in the host `shop.example.org`.
         let shown = shown.map(|it| it.range()).filter(|it| !is_inside_name(report, it));
         let shown = pieces::merged(shown.collect());
+        // Keep the matches that are not completely inside a shown range. Those ranges are sorted and don't overlap.
         found.retain(|word| {
             let around = shown.get(shown.partition_point(|it| it.end < word.end));
             around.is_none_or(|it| word.start < it.start)

@@ -60,7 +60,8 @@ pub struct Mask {
 }
 
 impl Mask {
-    /// Creates the mask for the `versions` of a stack that an output can quote.
+    /// Creates the mask that hides the secrets of all `versions` of a stack that an output can quote, such as the new
+    /// and the old one in a diff. `vocabulary` has the program's own words, which stay readable.
     pub fn new<'a>(
         versions: impl Iterator<Item = (&'a Sources, &'a Redactions)>,
         vocabulary: Vocabulary,
@@ -68,6 +69,8 @@ impl Mask {
         let mut mask = Self { is_on: true, ..Self::default() };
         for (index, (sources, hidden)) in versions.enumerate() {
             mask.versions.extend(VersionMask::new(sources, hidden, vocabulary));
+            // Private text is what Git doesn't have, such as values from a swarm or the shell. The first version is
+            // kept apart, because the spans that callers pass refer to its files.
             let private = hidden.private.clone().map(|it| PrivateMask::new(it, vocabulary));
             if index == 0 {
                 mask.private = private;
@@ -75,6 +78,7 @@ impl Mask {
                 mask.private_before.extend(private);
             }
 
+            // Every value of an env file outside the repository is hidden, however harmless it looks.
             for (_, source) in sources.all() {
                 if stream::is_outside(&source.text) {
                     mask.outside.extend(stream::assigned_values(&source.text).map(str::to_owned));
@@ -172,8 +176,9 @@ impl Mask {
         found.collect()
     }
 
-    /// Replaces some `secrets` and `private` pieces of a text with masks, which don't give their lengths away. `place` is
-    /// where the stack file has that text, if that is known.
+    /// Replaces byte ranges of a text with masks, which don't give their lengths away. `secrets` are credentials, and
+    /// `private` are pieces that Git doesn't have, such as values from a swarm or the shell. `place` is where the stack
+    /// file has the text, if that is known.
     fn with_masks(
         &self,
         text: &str,
@@ -182,17 +187,21 @@ impl Mask {
         reader: Reader,
         place: Option<Span>,
     ) -> String {
+        // If a range is a part of a value from an ignored env file, hide the neighboring words of that value too.
         for mask in self.all_private() {
             let parts = private.iter().chain(secrets);
             let rest: Vec<_> =
                 parts.flat_map(|it| mask.rule.withheld.rest_of_values(text, it)).collect();
             private.extend(rest);
         }
+        // Ranges with only punctuation between them become one mask.
         let mut hidden = pieces::joined(text, private);
         hidden.extend(secrets.iter().cloned());
         let hidden = with_joints(text, hidden);
 
         match &self.private {
+            // A person can be shown the variable that has supplied a private value, such as `${REGION}`. A program
+            // would take that for an unknown value.
             Some(private) if reader == Reader::Person => {
                 private.rule.with_variables(text, hidden, secrets, place)
             }
@@ -208,7 +217,8 @@ struct VersionMask {
 }
 
 impl VersionMask {
-    /// Returns `None` if the version has no secrets.
+    /// Prepares the search for the secrets of one version of a stack, which `hidden` locates in its `sources`. Returns
+    /// `None` if it has none.
     fn new(sources: &Sources, hidden: &Redactions, vocabulary: Vocabulary) -> Option<Self> {
         // Stacks that load one env file have the same secrets. Only what is public differs.
         static MATCHERS: Memo<Arc<SecretMatcher>> = Memo::new();
@@ -219,6 +229,8 @@ impl VersionMask {
         }
         let matcher = MATCHERS.of_list(&all, || Arc::new(SecretMatcher::of_stack(&all)));
 
+        // The text between the secrets is public. With the password `postgres`, masking the image of that name would
+        // only give the password away.
         let mut public = PublicText::new(vocabulary);
         for (id, source) in sources.all() {
             let mut start = 0;

@@ -100,7 +100,11 @@ impl PublicText {
         }
     }
 
-    /// Whether the match in these bytes of `text` is public.
+    /// Whether the part of a secret that was `found` in this `range` of `text` can stay readable, because readers know
+    /// that text anyway. With the password `postgres`, stars in place of the image would only give the password away.
+    ///
+    /// That holds for the names of objects, the public text of the stack's files, and the words that the program itself
+    /// prints.
     pub(super) fn has(
         &mut self,
         found: MatchedSecretPart,
@@ -111,10 +115,12 @@ impl PublicText {
         if is_in_name(text, range, kind) {
             return true;
         }
+        // Such a value is too long or too random to be in a file or a sentence by chance.
         if matches!(found, MatchedSecretPart::Unique) {
             return false;
         }
 
+        // Matches are rare, so the files are only indexed when one needs them.
         for pending in self.pending.drain(..) {
             self.files.add(&pending.text);
         }
@@ -159,8 +165,8 @@ impl PublicText {
     }
 }
 
-/// Whether a match is the name of an object or of its task, or a part of that name. In our own sentences, that name can
-/// also start a longer one, as `shop_db` starts the secret `shop_db_password` that a help proposes.
+/// Whether the match of a secret in this `range` of `text` is a part of the name of an object, such as `db` in the
+/// service `shop_db`. Those names are public, unless they look like a generated password.
 fn is_in_name(text: &str, range: &Range<usize>, kind: TextKind) -> bool {
     let around = extended(text, range, |it| it.is_ascii_alphanumeric() || b"_-.".contains(&it));
     // The end of a color code looks like the start of a name.
@@ -172,8 +178,10 @@ fn is_in_name(text: &str, range: &Range<usize>, kind: TextKind) -> bool {
     };
 
     let names = NAMES.lock().unwrap_or_else(PoisonError::into_inner);
+    // The name can end at a dot, as in the task `shop_db.1`.
     let dots = text[range.end..around.end].match_indices('.').map(|(at, _)| range.end + at);
-    // The match can include the underscore that ends the name.
+    // In our own sentences, but not in a user's value, it can also end at an underscore: a help can propose the secret
+    // `shop_db_password`. The match can include that underscore.
     let last_byte = range.end.saturating_sub(1).max(start);
     let underscores = (last_byte..around.end)
         .filter(|at| kind != TextKind::Value && text.as_bytes()[*at] == b'_');

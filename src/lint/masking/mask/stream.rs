@@ -84,9 +84,12 @@ pub fn shows_secrets() -> bool {
     SHOWS_SECRETS.get().is_some_and(|it| it())
 }
 
-/// Turns masking on. Of the process's `variables`, only unmistakable secrets are hidden from the start,
-/// because there is no stack yet to show which words are public. `arguments` are public, and so are
-/// the `vocabulary` and the words of the `schemas`.
+/// Turns on the masking of secrets in all output of the process. `shows_secrets` says whether the user has passed
+/// `--show-secrets`, and is only asked once there is something to hide.
+///
+/// Of the process's `variables`, only unmistakable secrets are hidden from the start, because there is no stack yet to
+/// show which words are public. Public words stay readable even if an ordinary password has them. They include the
+/// command-line `arguments`, and the program's own words in `vocabulary` and in the `schemas` of its output.
 pub fn enable(
     variables: impl Iterator<Item = (String, String)>,
     arguments: &str,
@@ -98,7 +101,8 @@ pub fn enable(
     let mut state = State::new(vocabulary);
     for (name, value) in variables {
         for secret in secrets(&name, &value).filter(|it| matcher::is_unique(it)) {
-            state.matcher.add_value(secret, true);
+            let even_if_public = true;
+            state.matcher.add_value(secret, even_if_public);
             state.of_process.push(secret.to_owned());
         }
     }
@@ -121,11 +125,12 @@ fn secrets<'v>(name: &str, value: &'v str) -> impl Iterator<Item = &'v str> + us
     found.into_iter()
 }
 
-/// Registers a stack before it is loaded: its secret variables are hidden from now on, and the words of its
-/// name and its files are public.
+/// Registers a stack with the filter on all output, before the stack is loaded. Its secret variables are hidden from
+/// then on. The words of its name and its files are public, so they stay readable even if a password has them too.
 pub fn add_stack(name: &str, environment: &Environment, sources: &Sources) {
     with_state(|state| {
         for (variable, value) in environment.iter() {
+            // Stacks often share variables, so each value is examined only once.
             if state.variables.get(variable).is_some_and(|it| it.contains(value)) {
                 continue;
             }
@@ -136,6 +141,7 @@ pub fn add_stack(name: &str, environment: &Environment, sources: &Sources) {
         state.public.add(name);
         for source in sources.shared() {
             state.public.add(&source.name);
+            // The content of a file outside the repository is confidential.
             if !confidential::is_outside(&source.text) {
                 state.public.add_source(source);
             }
