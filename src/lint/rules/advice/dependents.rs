@@ -46,7 +46,8 @@ impl<'a> Dependents<'a> {
         self.callers.get(service).into_iter().flatten().copied()
     }
 
-    /// Follows the callers of some services outwards, and collects the addresses of each.
+    /// Returns the public addresses that are affected if these `services` are down: their own, and those of the
+    /// services that call them, directly or through others. The nearest come first.
     pub fn routes_to(&self, services: &[&str]) -> Vec<String> {
         if self.routes.is_empty() {
             return Vec::new();
@@ -58,13 +59,14 @@ impl<'a> Dependents<'a> {
         let mut addresses = BTreeSet::new();
         let mut next = 0;
         while let Some(&name) = reached.get(next) {
-            // A proxy serves its other routes without the services that it calls.
+            // A proxy that is down loses the routes that it forwards too. One that only calls a service that is down
+            // still forwards its other routes, so only those that it answers itself count.
+            let is_down = next < services.len();
             let own = self.routes.get(name).into_iter().flatten();
-            let own = own
-                .filter(|it| next < services.len() || it.service == name)
-                .map(|it| it.text.clone());
+            let own = own.filter(|it| is_down || it.service == name).map(|it| it.text.clone());
             routes.extend(own.filter(|it| addresses.insert(it.clone())));
 
+            // A caller that only scrapes metrics works without an answer.
             let callers = self.calls_to(name).filter(|it| !it.is_scrape).map(|it| it.name);
             reached.extend(callers.filter(|it| seen.insert(it)));
             next += 1;

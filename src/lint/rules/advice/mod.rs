@@ -407,16 +407,19 @@ fn callers_of_orphan(spec: &ServiceSpec, diff: &Diff, context: &RuleContext) -> 
     (!callers.is_empty()).then(|| ActionCost::CallersOfName(callers.into_iter().collect()))
 }
 
-/// Returns the cost of removing a stack, next to the `others` of its swarm.
+/// Returns what a user loses by removing the stack with these `specs`: the stack itself, its routes, and the calls to
+/// it from the rest of the swarm, which is in `others`.
 fn of_stack(specs: &Specs, others: &Specs) -> Vec<ActionCost> {
     let mut callers = BTreeSet::new();
     for (key, removed) in &specs.services {
-        // The service may have moved to another stack.
+        // The service may have moved to another stack, as from `shop_db` to `data_db`. A caller that also reaches it
+        // there loses nothing.
         let suffix = format!("_{key}");
-        let heirs: Vec<_> =
+        let successors: Vec<_> =
             others.services.values().filter(|it| it.name.ends_with(&suffix)).collect();
         let is_cut_off = |caller: &&ServiceSpec| {
-            lifetime::calls(caller, removed) && !heirs.iter().any(|it| lifetime::calls(caller, it))
+            lifetime::calls(caller, removed)
+                && !successors.iter().any(|it| lifetime::calls(caller, it))
         };
         callers.extend(others.services.values().filter(is_cut_off).map(|it| it.name.clone()));
     }

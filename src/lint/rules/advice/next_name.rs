@@ -43,9 +43,12 @@ fn split_digits(name: &str) -> Option<(&str, &str)> {
     (is_hexadecimal && digits.len() >= SHORTEST_HASH).then_some((stem, digits))
 }
 
+/// Returns the name of a config or secret with the next version number that is not taken: `site-7` becomes `site-8`,
+/// and `site` becomes `site_v2`.
 fn with_next_number(name: &str, exists: &dyn Fn(&str) -> bool) -> String {
     let stem = name.trim_end_matches(|it: char| it.is_ascii_digit());
     let (stem, mut number) = match name[stem.len()..].parse::<u32>() {
+        // Digits are only a version after a separator and an optional `v`, so `tls1` becomes `tls1_v2`.
         Ok(number) if stem.trim_end_matches('v').ends_with(['_', '-', '.']) => {
             (stem.to_owned(), number)
         }

@@ -238,7 +238,11 @@ impl RemedyWriter<'_> {
         }
     }
 
-    /// Describes labels that should not simply be given to the `nodes` that have room.
+    /// Words the advice for tasks whose constraints ask for node `labels`, if it isn't safe to simply label the `nodes`
+    /// that have room.
+    ///
+    /// The constraint may be a misspelling of an existing label. The service may have local data, so that only the node
+    /// with that data may get the label. Otherwise, the advice says what changing the label would cost.
     fn risky_label(self, nodes: &[u32], labels: &[(String, String)]) -> String {
         let meant = labels
             .iter()

@@ -30,7 +30,8 @@ pub struct ObjectNames {
 }
 
 impl ObjectNames {
-    /// Reads the names. A later file overrides an earlier one.
+    /// Collects what is needed to propose a new name for a config or secret of a stack, such as each `name` as it is
+    /// written, with its variables.
     pub fn of(stack: &Stack) -> Self {
         let mut written = BTreeMap::new();
         for file in &stack.files {
@@ -38,6 +39,7 @@ impl ObjectNames {
                 let objects = file.document.root.get(section).and_then(Node::as_map);
                 for entry in objects.iter().flat_map(|it| &it.entries) {
                     let key = (kind, entry.key.text.clone());
+                    // A definition in a later file replaces the earlier one completely, even if it has no `name`.
                     match entry.node.get("name").and_then(Node::as_text) {
                         Some(name) => written.insert(key, name.to_owned()),
                         None => written.remove(&key),
@@ -46,6 +48,8 @@ impl ObjectNames {
             }
         }
 
+        // The advice can be to raise a variable in a name. That would do harm if the variable also sets a port, or the
+        // version of a known program, as in `postgres:${VERSION}`. A path is `services`, a name and a key.
         let is_setting = |path: &[String]| match path {
             [_, service, key] if key == "image" => {
                 stack.service(service).is_some_and(|it| recognized_image(it).is_some())
@@ -198,10 +202,12 @@ impl ConfigContents {
     }
 }
 
-/// Says how to give a changed object a new name. The variables in its name stay.
+/// Returns the advice to rename a config or secret whose content has changed, since Swarm can't update it in place. The
+/// variables in its name stay.
 pub fn new_name(change: &Change, diff: &Diff, names: &ObjectNames) -> String {
     let word = change.object.word();
     let variable_name = VariableName::of(change, names);
+    // With a version variable, as in `site-${SITE_VERSION}`, the file needs no edit.
     if let Some((variable, number)) = variable_name.as_ref().and_then(VariableName::counter) {
         let now = number.map_or_default(|it| format!(", which is now {it},"));
         return format!("raise {}{now} to give the {word} a new name", backticked(variable));

@@ -34,15 +34,17 @@ pub struct Workload {
 }
 
 impl Workload {
-    /// Takes a service of a stack file.
+    /// Describes what a service of a stack file could lose if advice moves or restarts it, such as data on its node or
+    /// the address of a port in host mode.
     pub fn of(service: &Named<Service>, stack: &Stack) -> Self {
         let nodes = &stack.context.nodes;
-        let mut written = service.volumes.iter().filter(|it| !is_read_only(it, stack));
+        let mut writable_mounts = service.volumes.iter().filter(|it| !is_read_only(it, stack));
         let mut host_ports = service.ports.iter().filter(|it| host_port(it).is_some());
 
         Self {
             name: service.name.value.clone(),
-            local_data: written.find_map(|it| local_storage(it, stack)),
+            local_data: writable_mounts.find_map(|it| local_storage(it, stack)),
+            // An image that stores data, such as a database, keeps it in the task if it has no writable mount.
             has_data_in_task: service.volumes.iter().all(|it| is_read_only(it, stack))
                 && recognized_image(service).as_ref().is_some_and(RecognizedImage::is_keeper),
             has_several_nodes: nodes.has_several_nodes_for(service) != HoldsOnNodes::No,
@@ -54,18 +56,21 @@ impl Workload {
         }
     }
 
-    /// Takes the spec of a service, and assumes that a constraint on a name or a label leaves it one node.
+    /// Describes what the service with this spec could lose if advice moves or restarts it. Directories in
+    /// `shared_paths` are the same on all nodes. A constraint on a name or a label is assumed to leave it one node.
     pub fn of_spec(spec: &ServiceSpec, shared_paths: &SharedPaths) -> Self {
         let local = node_local_storage(spec, shared_paths);
         let is_local = |mount: &&spec::Mount| {
             local.iter().any(|it| it.trim_end_matches('/') == storage(mount))
         };
-        let mut written = spec.task_template.container_spec.mounts.iter().filter(is_local);
+        let mut local_mounts = spec.task_template.container_spec.mounts.iter().filter(is_local);
         let is_pinned = constraints(spec).iter().any(pins);
 
         Self {
             name: spec.name.clone(),
-            local_data: written.find_map(|it| match host_directory(it) {
+            // Messages name a bind mount by its target, and a volume by its name. A path with an extension is taken for
+            // a single file, not for a directory of data.
+            local_data: local_mounts.find_map(|it| match host_directory(it) {
                 Some(path) => file_extension(path).is_none().then(|| it.target.clone()),
                 None => Some(it.source.clone()),
             }),

@@ -131,6 +131,7 @@ fn set_name(
     stack: &Stack,
     context: &RuleContext,
 ) -> Option<Patch> {
+    // Docker looks up the config of a `credential_spec` by its key, so that one must not get a `name`.
     if is_credential_spec(stack, &config.name.value) {
         return None;
     }

@@ -47,12 +47,16 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a stack whose deploy succeeds without creating anything.
 fn check(stack: &Stack, context: &mut RuleContext) {
     let Some(file) = stack.files.first() else { return };
+    // Docker creates secrets and configs even without services, but only the networks that a service uses.
     let files = stack.secrets.iter().chain(&stack.configs);
-    let creates = !stack.services.is_empty() || files.into_iter().any(|it| !is_true(&it.external));
+    let creates_something =
+        !stack.services.is_empty() || files.into_iter().any(|it| !is_true(&it.external));
+    // If Docker refuses the stack, that error is the one to report.
     let is_refused = stack.problems.iter().chain(&stack.incomplete).any(|it| it.refusal.is_some());
-    if creates || is_refused {
+    if creates_something || is_refused {
         return;
     }
 

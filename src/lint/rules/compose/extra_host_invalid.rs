@@ -48,11 +48,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an item of `extra_hosts` whose address is not an IP address, such as `printer:printer.example.com`.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for written in &service.extra_hosts {
+        // Docker drops an item without a separator, which `mount-key-ignored` reports.
         let Some(host) = from_item(&written.value) else { continue };
         let address = host.address.trim();
-        // An unknown name might have the separator, and the start of an IPv6 address.
+        // An unknown variable can supply the address, as in `db:${IP}`. It can also supply the name together with the
+        // start of an IPv6 address, so a rest with `:` proves nothing.
         let may_be_address =
             written.place.is_unset() && (address.contains(['$', ':']) || address.is_empty());
         if is_address(address) || may_be_address {

@@ -320,6 +320,9 @@ fn check_conflicts(options: &[Named<Text>], stack: &Stack, context: &mut RuleCon
     }
 }
 
+/// Reports a logging `option` that the `driver` doesn't have, and offers to correct a misspelling such as `max_size`.
+///
+/// `doubt` lowers the severity if we can't be sure, for example because the nodes run a newer Docker than we know.
 fn report_unknown(
     option: &Named<Text>,
     driver: &Driver,
@@ -329,7 +332,7 @@ fn report_unknown(
     let name = &option.name;
     let near = closest_spelling(&name.value, driver.all_options());
     let patch = near.and_then(|it| context.corrected(name.span(), &name.value, it));
-    let others = || {
+    let list_valid_options = || {
         format!("remove it, or use one of {}", backticked_sorted_list(driver.all_options())).into()
     };
     context
@@ -341,7 +344,7 @@ fn report_unknown(
             format!("the `{}` driver has no option {}", driver.name, backticked(&name.value)),
         )
         .note("The nodes will reject every task of the service.")
-        .help(near.map_or_else(others, did_you_mean_help))
+        .help(near.map_or_else(list_valid_options, did_you_mean_help))
         .fix(Patch::risky(patch, spelling_fix_title(near)));
 }
 

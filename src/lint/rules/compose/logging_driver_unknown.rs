@@ -81,16 +81,19 @@ const KNOWN: &[&str] = &[
     "syslog",
 ];
 
+/// Reports a misspelling of a built-in logging driver, such as `json-fle`.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(driver) = service.logging.as_ref().and_then(|it| it.driver.as_ref()) else { return };
     if FieldValue::of(driver).is_unknown() || KNOWN.contains(&driver.value.as_str()) {
         return;
     }
+    // A plugin can have any name, so only one that is close to a built-in driver is reported.
     let Some(near) = closest_spelling(&driver.value, KNOWN.iter().copied()) else { return };
 
     let patch = context.editable_entry_at(driver.span()).and_then(|it| it.replace(near));
     context
         .draft()
+        // This is less certain if the nodes run a newer Docker than we know, which might have more drivers.
         .assuming(complete_tables_assumption(&driver.value, KNOWN.iter().copied(), stack))
         .of_typo_if(patch.is_some())
         .report(driver, format!("unknown logging driver {}", backticked(&driver.value)))
@@ -101,6 +104,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 /// The former built-in drivers, each with the first version that lacks it.
 const REMOVED: &[(&str, Version)] = &[("logentries", Version(25, 0, 0))];
 
+/// Reports a logging driver that Docker has removed, such as `logentries`, if a node that can run the service has a
+/// version without it.
 fn check_removed(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(driver) = service.logging.as_ref().and_then(|it| it.driver.as_ref()) else { return };
     let Some((name, since)) = REMOVED.iter().find(|(name, _)| *name == driver.value) else {

@@ -60,6 +60,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the address in a port such as `127.0.0.1:8080:80`, which looks private although Swarm publishes it on every
+/// node.
 fn check(problem: &Problem, context: &mut RuleContext) {
     let StackProblemDetails::PortAddressIgnored { address, .. } = &problem.fact else { return };
 
@@ -67,13 +69,14 @@ fn check(problem: &Problem, context: &mut RuleContext) {
         context.stack().zip(problem.service.as_ref()).and_then(|(stack, name)| stack.service(name));
     let port = service
         .and_then(|service| service.ports.iter().find(|it| it.place.span.contains(problem.span)));
-    let closing = |port| {
+    let advise_closing = |port| {
         SuggestedAction::ClosePort(port, context)
             .help_with_caveats("remove the port")
             .or(Help::from(USE_FIREWALL).provided("you need to publish it"))
     };
     let help = match port {
-        Some(port) => keep_port_for_daemon(port, context).unwrap_or_else(|| closing(port)),
+        // A port must stay published if the Docker daemon sends logs to it or pulls images from it.
+        Some(port) => keep_port_for_daemon(port, context).unwrap_or_else(|| advise_closing(port)),
         None => USE_FIREWALL.into(),
     };
 

@@ -52,17 +52,19 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a label that `docker stack deploy` overwrites. It sets `com.docker.stack.namespace` on everything that it
+/// creates, and `com.docker.stack.image` only on services, whose labels are in `deploy.labels`.
 fn check(stack: &Stack, context: &mut RuleContext) {
-    let deployed = stack.services.iter().flat_map(|it| &it.deploy).flat_map(|it| &it.labels);
-    let labels = stack.services.iter().flat_map(|it| &it.labels);
+    let service_labels = stack.services.iter().flat_map(|it| &it.deploy).flat_map(|it| &it.labels);
+    let containers = stack.services.iter().flat_map(|it| &it.labels);
     let networks = stack.networks.iter().flat_map(|it| &it.labels);
     let volumes = stack.volumes.iter().flat_map(|it| &it.labels);
     let files = stack.secrets.iter().chain(&stack.configs).flat_map(|it| &it.labels);
-    let everywhere = labels.chain(networks).chain(volumes).chain(files).map(|it| (it, false));
+    let other_labels = containers.chain(networks).chain(volumes).chain(files).map(|it| (it, false));
 
-    for (label, is_service) in deployed.map(|it| (it, true)).chain(everywhere) {
+    for (label, is_on_service) in service_labels.map(|it| (it, true)).chain(other_labels) {
         let name = label.name.value.as_str();
-        if name == NAMESPACE_LABEL || (is_service && name == IMAGE_LABEL) {
+        if name == NAMESPACE_LABEL || (is_on_service && name == IMAGE_LABEL) {
             let patch = context.editable_entry_at(label.name.span()).and_then(|it| it.remove());
             let message =
                 format!("`docker stack deploy` replaces the value of {}", backticked(name));

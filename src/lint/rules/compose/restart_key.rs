@@ -53,6 +53,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports `restart`, which Docker uses only if the service has no `deploy.restart_policy`.
 fn check(problem: &Problem, context: &mut RuleContext) {
     match &problem.fact {
         StackProblemDetails::UnsupportedKey { key } if key == "restart" => {}
@@ -60,10 +61,11 @@ fn check(problem: &Problem, context: &mut RuleContext) {
     }
 
     let site = context.editable_entry_at(problem.span);
-    let is_dropped = site.as_ref().is_some_and(|it| has_policy(it));
-    let fix = site.and_then(|it| if is_dropped { dropped(&it) } else { moved(&it) });
+    let is_overridden = site.as_ref().is_some_and(|it| has_policy(it));
+    let fix =
+        site.and_then(|it| if is_overridden { removal_fix(&it) } else { conversion_fix(&it) });
 
-    let (message, help) = if is_dropped {
+    let (message, help) = if is_overridden {
         ("Docker ignores `restart` because `deploy.restart_policy` is set", "remove `restart`")
     } else {
         (
@@ -83,13 +85,13 @@ fn has_policy(restart: &YamlCursor) -> bool {
 
 /// Returns a fix that removes `restart`. It is safe because Docker ignores the key if a restart
 /// policy is set.
-fn dropped(restart: &YamlCursor) -> Option<Fix> {
+fn removal_fix(restart: &YamlCursor) -> Option<Fix> {
     Patch::safe(restart.remove(), "remove `restart`")
 }
 
 /// Returns a fix that converts `restart` to a restart policy. It is unsafe because `docker compose`
 /// may still need the key.
-fn moved(restart: &YamlCursor) -> Option<Fix> {
+fn conversion_fix(restart: &YamlCursor) -> Option<Fix> {
     let text = restart.node().as_text()?;
     let (word, count) =
         text.split_once(':').map_or((text, None), |(word, count)| (word, Some(count)));

@@ -69,11 +69,16 @@ const OWN: &[&str] = &[
 /// they may be newer than this list.
 const OF_NODE: &[&str] = &["kernel.", "vm.", "fs.", "dev.", "debug."];
 
+/// Reports a sysctl that applies to the whole node, such as `vm.max_map_count`. A container can't have its own value,
+/// so no task starts.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for sysctl in &service.sysctls {
+        // `vm/max_map_count` is another spelling of the same name.
         let name = sysctl.name.value.replace('/', ".");
-        let of_node = OF_NODE.iter().any(|prefix| name.starts_with(prefix));
-        if of_node && !name.starts_with("fs.mqueue.") && !OWN.contains(&name.as_str()) {
+        let has_node_prefix = OF_NODE.iter().any(|prefix| name.starts_with(prefix));
+        // Among those prefixes, message queues and the settings in `OWN` do belong to a container.
+        let is_namespaced = name.starts_with("fs.mqueue.") || OWN.contains(&name.as_str());
+        if has_node_prefix && !is_namespaced {
             let patch = context.editable_entry_at(sysctl.name.span()).and_then(|it| it.remove());
             let message = format!(
                 "no task can start, because {} applies to the whole node",

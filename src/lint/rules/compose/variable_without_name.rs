@@ -53,12 +53,15 @@ pub(crate) const RULE: Rule = Rule {
 /// The longest value that a message repeats, in bytes.
 const LONGEST_WORD: usize = 12;
 
+/// Reports an item of `environment` without a name, such as `=production`.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let nameless = service.environment.iter().filter(|it| it.name.value.is_empty());
+    // `${NAME}=production` has a name, even if it looks empty because we don't know the value of `NAME`.
     for variable in
         nameless.filter(|it| !it.place.is_unset() && !FieldValue::of(&it.name).is_unknown())
     {
-        // Without a name, anything but a plain word in the stack file could be a secret.
+        // The message quotes the value only if it is a short word that is written in the stack file. Without a name to
+        // judge by, anything else could be a secret.
         let value = text(variable.value.as_ref());
         let is_plain = (1..=LONGEST_WORD).contains(&value.len())
             && value.bytes().all(|it| it.is_ascii_lowercase())

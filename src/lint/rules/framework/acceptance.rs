@@ -149,7 +149,10 @@ struct NameIndex {
     name: usize,
 }
 
-/// Returns the names that list each loss, by the file, the rule and the loss.
+/// Indexes the ignore comments that accept a change by their file, their rule and each of their keys.
+/// `# swarm-plan: ignore[image-major-jump: 17]` has the rule `image-major-jump` and the key `17`.
+///
+/// A comment can list several rules, so the values point to one name in one comment.
 fn index_names_by_key<'a>(
     directives: &'a [Directive],
     stack: &str,
@@ -158,9 +161,10 @@ fn index_names_by_key<'a>(
     for (at, directive) in directives.iter().enumerate() {
         for (name_at, name) in directive.names.iter().enumerate() {
             let index = NameIndex { directive: at, name: name_at };
-            let (rule, losses) = name.rule_and_losses();
-            for loss in losses.split_whitespace().flat_map(|it| [it.to_owned(), word(it, stack)]) {
-                places.entry((directive.span.source, rule, loss)).or_default().push(index);
+            let (rule, keys) = name.rule_and_losses();
+            // Findings have their keys without the stack's prefix, so `shop_db` is also indexed as `db`.
+            for key in keys.split_whitespace().flat_map(|it| [it.to_owned(), word(it, stack)]) {
+                places.entry((directive.span.source, rule, key)).or_default().push(index);
             }
         }
     }

@@ -79,9 +79,11 @@ impl Assumption {
         }
     }
 
-    /// Returns the highest level of a finding that assumes this, or `None` if it is not worth reporting.
+    /// Returns the highest severity of a finding that rests on this unproven assumption, or `None` if the finding is
+    /// too doubtful to report. `rule` is `None` for a policy.
     fn limit(&self, finding: &Finding, rule: Option<&Rule>) -> Option<Severity> {
         match self {
+            // These can easily be false.
             Self::MoreNodes(_)
             | Self::Possible
             | Self::LeftOutStack
@@ -93,7 +95,10 @@ impl Assumption {
             {
                 Some(Severity::Warning)
             }
+            // The finding might merely result from what we lack: the base of an override file, the real value of a
+            // variable, or the lines with invalid YAML.
             Self::NoBaseFile | Self::StandIn | Self::UnreadLinesDoNotMatter => None,
+            // A stack file that we haven't seen could resolve it, for example by declaring a missing network.
             Self::WholeStack { is_unseen: true, .. } => {
                 (!may_be_resolved_by_unseen_file(finding, rule?)).then_some(Severity::Warning)
             }

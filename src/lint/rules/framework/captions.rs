@@ -22,19 +22,26 @@ struct ExampleBlock<'a> {
 }
 
 impl<'a> ExampleBlock<'a> {
-    /// Parses the text between two fences, which starts with a line such as `yaml nodes.yml bad`.
+    /// Parses a code block of a rule's page. `fenced` is the text between its fences, and `introduction` the Markdown
+    /// above it.
+    ///
+    /// The first line, such as `yaml nodes.yml bad`, has the language, the name of the example file, and whether the
+    /// rule reports it. Readers see some files under another name than the tests of the page use.
     fn parse(introduction: &'a str, fenced: &'a str) -> Self {
         let (info, text) = fenced.split_once('\n').unwrap_or((fenced, ""));
         let mut words = info.split_whitespace();
         let language = words.next().unwrap_or_default();
         let is_bad = words.clone().any(|it| it == "bad");
 
+        // A `console` block has commands, not a file.
         let (file, is_previous) = match words.next().filter(|_| language != "console") {
             None => (None, false),
+            // A block with only `bad` or `good` is the stack file, and `old.yml` is its deployed version.
             Some("bad" | "good") => (Some("stack.yml"), false),
             Some("old.yml") => (Some("stack.yml"), true),
             Some("settings.toml") => (Some("swarm-plan.toml"), false),
             Some(name) => {
+                // `old/` has the deployed version of a file, and `HEAD/` the committed one.
                 let previous = name.strip_prefix("old/").or_else(|| name.strip_prefix("HEAD/"));
                 (previous.or(Some(name)), previous.is_some())
             }
@@ -44,13 +51,15 @@ impl<'a> ExampleBlock<'a> {
         Self { introduction, language, file, is_previous, is_bad, text }
     }
 
-    /// Returns the block with a caption that relates it to the other versions of its file, or
-    /// `None` if a later block shows the same content, or if it only serves the test of the page.
+    /// Renders this code block of a rule's page as Markdown, with a caption such as "Before" or "After" that relates it
+    /// to the versions of its file in the `earlier` and `later` blocks.
+    ///
+    /// Returns `None` if a later block shows the same content, or if the block only serves the test of the page.
     fn as_example(&self, earlier: &[Self], later: &[Self]) -> Option<String> {
         let code = fenced(self.language, &self.text);
         let Some(file) = self.file else { return Some(code) };
 
-        // The Engine's JSON stands in for `--live`. The text of the page says what has happened in that swarm.
+        // A snapshot stands in for `--live` in the test. The page's prose tells readers what is in that swarm.
         if self.text.contains("swarm-plan/snapshot/") || self.text.contains("\"snapshot.json\"") {
             return None;
         }
@@ -65,6 +74,7 @@ impl<'a> ExampleBlock<'a> {
             match self.previous_version(earlier) {
                 Some(previous) if previous.text == self.text => format!("`{file}` (unchanged)"),
                 Some(_) => format!("**After** (`{file}`)"),
+                // The paragraph above already names the file.
                 None if self.is_introduced(file) => return Some(code),
                 None => describe_file(file, self.language),
             }
@@ -72,10 +82,11 @@ impl<'a> ExampleBlock<'a> {
         Some(format!("{caption}:\n\n{code}"))
     }
 
-    /// Returns the block as a diff against the most similar version of its file in `examples`, or
-    /// `None` if they don't have that file.
+    /// Renders this code block from the "Fix" section of a rule's page as a diff against the most similar version of
+    /// its file in the page's `examples`. Returns `None` if they don't have that file.
     fn as_fix(&self, examples: &[Self]) -> Option<String> {
         let file = self.file?;
+        // A fix edits the current file, not its committed or deployed version.
         let versions = examples.iter().filter(|it| it.file == self.file && !it.is_previous);
         let diffs = versions.map(|it| whole_file_diff(&it.text, &self.text));
         let diff = diffs.min_by_key(|it| changed_percentage(it))?;
@@ -84,6 +95,7 @@ impl<'a> ExampleBlock<'a> {
             return Some(format!("`{file}` needs no changes."));
         }
         let code = fenced("diff", &diff);
+        // No caption is needed if the paragraph above already names the file.
         if self.is_introduced(file) {
             return Some(code);
         }

@@ -116,7 +116,8 @@ fn summary(count: Finding, unlisted: &[Finding]) -> Option<Finding> {
     Some(summary)
 }
 
-/// Sorts findings by location and merges exact duplicates, which occur if several services use one anchor.
+/// Sorts findings by location, and merges those with the same location, rule and message. They occur if several
+/// services use one YAML anchor.
 pub(crate) fn without_duplicates<S: Stage>(mut findings: Vec<Finding<S>>) -> Vec<Finding<S>> {
     findings.sort_by(|a, b| a.place().cmp(&b.place()));
     findings.dedup_by(|other, first| {
@@ -126,7 +127,8 @@ pub(crate) fn without_duplicates<S: Stage>(mut findings: Vec<Finding<S>>) -> Vec
 
         first.take_subjects(other);
         share_fix(first, other);
-        // A rule can report a standing fault again for the deploy that runs into it.
+        // A rule can report one problem both for the files and for the change that runs into it. The merged finding
+        // then belongs to the change.
         if other.origin == FindingOrigin::Change {
             first.origin = other.origin;
         }
@@ -151,10 +153,12 @@ fn share_fix<S>(first: &mut Finding<S>, other: &Finding<S>) {
     }
 }
 
-/// Combines the findings of `rules` that have the same subject and no fix. The first one is kept, with the locations
-/// of the others as labels.
+/// Combines the findings of `rules` that are about the same thing, such as all uses of one missing variable. The first
+/// one is kept, with the locations of the others as labels.
+///
+/// Findings with a fix stay separate, since only the fix of the first would survive.
 pub(crate) fn one_per_subject(findings: Vec<Finding>, rules: &[&str]) -> Vec<Finding> {
-    let mut first = FxHashMap::default();
+    let mut first_index = FxHashMap::default();
     let mut joined: Vec<Finding> = Vec::with_capacity(findings.len());
     for mut finding in findings {
         if !rules.contains(&finding.rule) || finding.fix.is_some() {
@@ -162,7 +166,7 @@ pub(crate) fn one_per_subject(findings: Vec<Finding>, rules: &[&str]) -> Vec<Fin
             continue;
         }
 
-        match first.entry((finding.rule, finding.subjects.first().cloned())) {
+        match first_index.entry((finding.rule, finding.subjects.first().cloned())) {
             Entry::Vacant(entry) => {
                 entry.insert(joined.len());
                 joined.push(finding);

@@ -10,6 +10,8 @@ use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts;
 
+/// Reports a script that is split into several words, as in `command: [sh, -c, npm, start]`. The shell runs only the
+/// first word after `-c`, and takes the others for `$0`, `$1` and so on.
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(ShellScript { text: script, has_arguments: true, .. }) = shell_script(service) else {
         return;

@@ -128,8 +128,9 @@ fn line_end(word: &Text, context: &RuleContext) -> Option<ValueLocation> {
     Some(ValueLocation { span: word.place.span.part(at, at + 1), ..word.place })
 }
 
-/// Returns the location of a line-continuation backslash inside double quotes, which Docker removes
-/// before the shell sees it.
+/// Returns the location of a line-continuation backslash inside double quotes, as in a `command: sh -c "…"` of several
+/// lines. Docker removes it when it splits the command into words, so the shell runs each line of this `word` as a
+/// separate command.
 fn lost_backslash(word: &Text, context: &RuleContext) -> Option<ValueLocation> {
     if !word.value.contains('\n') {
         return None;
@@ -141,9 +142,10 @@ fn lost_backslash(word: &Text, context: &RuleContext) -> Option<ValueLocation> {
         let line = written[..*at].rsplit(['\n', '"']).next().unwrap_or_default();
         // After these tokens, the shell continues on the next line without a backslash.
         let goes_on = ["&&", "||", "|", ";", "(", "{", "do", "then", "else"];
-        let is_whole =
+        let needs_no_backslash =
             goes_on.iter().any(|it| line.trim_end().ends_with(it)) || line.trim().is_empty();
-        !is_whole && word.value.contains(&format!("{}\n", line.trim_start()))
+        // In single quotes, the backslash survives. So check that the word has this line without it.
+        !needs_no_backslash && word.value.contains(&format!("{}\n", line.trim_start()))
     })?;
     Some(ValueLocation { span: word.place.span.part(at, at + 1), ..word.place })
 }

@@ -193,6 +193,8 @@ fn replacement_help(key: &str, value: &Node) -> Option<Help> {
     Some(action.into())
 }
 
+/// Returns the help for a `network_mode` such as `host` or `service:vpn`, which Swarm ignores. It says how to get a
+/// similar effect in a swarm.
 fn network_mode(mode: &str) -> Help {
     match mode.split(':').next().unwrap_or_default() {
         "host" => {

@@ -91,7 +91,8 @@ fn is_default(value: &Node) -> bool {
     }
 }
 
-/// Returns whether a mount or a port of the service does the job of the key at `site`.
+/// Returns whether a mount or a port of the service does the job of a `key` that Swarm ignores, so that little is lost.
+/// `site` is the key's entry in the file.
 fn is_replaced(key: &str, site: &YamlCursor) -> bool {
     let Some(service) = site.up() else { return false };
     let items = |key| service.node().get(key).and_then(Node::as_list).unwrap_or_default();
@@ -101,9 +102,12 @@ fn is_replaced(key: &str, site: &YamlCursor) -> bool {
     let is_host = site.node().as_text() == Some("host");
 
     match key {
+        // Published ports make the service reachable at the node, as the host's network would.
         "network_mode" => is_host && !items("ports").is_empty(),
-        // An option has to tell the program where the mount is.
+        // A program can read the node's processes from a mount, if an option in `command` tells it where that is.
         "pid" => is_host && has("command") && mounts(&|it| matches!(it, "/" | "/proc")),
+        // Access to the Docker socket needs only its mount. `devices` or `pid` suggests that the service needs more of
+        // the node than that.
         "privileged" => {
             !has("devices") && !has("pid") && mounts(&|it| it.ends_with("/docker.sock"))
         }

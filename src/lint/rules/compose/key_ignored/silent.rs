@@ -68,7 +68,8 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
     finding.note("Docker prints no warning about this key.").help(help).fix(fix);
 }
 
-/// Returns the help for `tmpfs`, with the mount for its first path.
+/// Returns the help for the key `tmpfs`, which Swarm ignores. It proposes a mount of type `tmpfs` under `volumes` for
+/// the first path that doesn't have the option `exec`, which such a mount lacks.
 fn tmpfs_help(problem: &Problem, context: &RuleContext) -> String {
     let value = context.readonly_entry_at(problem.span).map(|it| it.node());
     let items = value.map_or(&[][..], |it| it.as_list().unwrap_or(std::slice::from_ref(it)));
@@ -78,6 +79,7 @@ fn tmpfs_help(problem: &Problem, context: &RuleContext) -> String {
     let mount = backticked_snippet(&tmpfs::for_item(
         paths.clone().find(|it| !runs_programs(it)).unwrap_or("PATH"),
     ));
+    // The options of a `tmpfs` mount need version 3.6 of the file format.
     let version = raise_version_hint(6, context);
     let help = if items.len() > 1 {
         format!("replace each path with a mount under `volumes`, such as {mount}{version}")

@@ -12,12 +12,12 @@ use crate::rules::framework::rule::RuleContext;
 
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     for (base, over) in pairs(stack) {
-        for (name, theirs, ours) in both(base, over) {
+        for (name, earlier, later) in both(base, over) {
             let Some(service) = stack.service(name) else { continue };
-            ports(service, theirs, ours, context);
-            mounts(service, theirs, ours, context);
-            aliases(service, theirs, ours, context);
-            options(service, ours, context);
+            ports(service, earlier, later, context);
+            mounts(service, earlier, later, context);
+            aliases(service, earlier, later, context);
+            options(service, later, context);
         }
     }
 }
@@ -67,20 +67,22 @@ fn target(reference: &Node) -> &str {
     reference.get("target").map_or_else(|| source(reference), |it| it.as_text().unwrap_or_default())
 }
 
-/// Reports mounts that are lost because the same secret or config is mounted twice.
-fn mounts(service: &Service, theirs: &Node, ours: &Node, context: &mut RuleContext) {
+/// Reports a secret or config that a service mounts at two targets. When Docker merges the service's `earlier` and
+/// `later` definitions into `service`, it keeps only one mount of each source.
+fn mounts(service: &Service, earlier: &Node, later: &Node, context: &mut RuleContext) {
     for (key, kept) in [("secrets", &service.secrets), ("configs", &service.configs)] {
         let kept: FxHashSet<Span> = kept.iter().map(|it| it.place.span).collect();
         let list = |it: &'_ Node| it.get(key).and_then(Node::as_list).unwrap_or_default().to_vec();
-        let all: Vec<Node> = [list(theirs), list(ours)].concat();
+        let all: Vec<Node> = [list(earlier), list(later)].concat();
 
         for lost in all.iter().filter(|it| !kept.contains(&it.span())) {
-            let twin =
+            let survivor =
                 all.iter().find(|it| kept.contains(&it.span()) && source(it) == source(lost));
-            if let Some(twin) = twin.filter(|it| target(it) != target(lost)) {
+            // With the same target, the file is still where the user expects it.
+            if let Some(survivor) = survivor.filter(|it| target(it) != target(lost)) {
                 context
                     .report(lost.place, format!("Docker will not mount {}", backticked(target(lost))))
-                    .related(twin.span(), "Docker uses this mount instead")
+                    .related(survivor.span(), "Docker uses this mount instead")
                     .note(
                         "When Docker merges files, it keeps only 1 mount of each secret or config.",
                     )
@@ -90,15 +92,18 @@ fn mounts(service: &Service, theirs: &Node, ours: &Node, context: &mut RuleConte
     }
 }
 
-/// Reports aliases that are lost because the later file repeats the network as a mapping.
-fn aliases(service: &Service, theirs: &Node, ours: &Node, context: &mut RuleContext) {
-    for network in entries(ours, &["networks"]).iter().filter(|it| it.node.as_map().is_some()) {
+/// Reports network aliases that are lost because the `later` definition of a service repeats the network of the
+/// `earlier` one as a mapping. `service` is the result of Docker's merge.
+fn aliases(service: &Service, earlier: &Node, later: &Node, context: &mut RuleContext) {
+    for network in entries(later, &["networks"]).iter().filter(|it| it.node.as_map().is_some()) {
         let name = network.key.text.as_str();
-        let before = theirs.get("networks").and_then(|it| it.get(name)?.get("aliases")?.as_list());
-        let now = service.networks.iter().find(|it| it.name.value == name);
-        let is_left = now.and_then(|it| it.value.as_ref()).is_some_and(|it| !it.aliases.is_empty());
+        let earlier_aliases =
+            earlier.get("networks").and_then(|it| it.get(name)?.get("aliases")?.as_list());
+        let merged = service.networks.iter().find(|it| it.name.value == name);
+        let keeps_aliases =
+            merged.and_then(|it| it.value.as_ref()).is_some_and(|it| !it.aliases.is_empty());
 
-        if !is_left && let Some(first) = before.and_then(|it| it.first()) {
+        if !keeps_aliases && let Some(first) = earlier_aliases.and_then(|it| it.first()) {
             let message = format!("Docker removes the aliases on the network {}", backticked(name));
             context
                 .report(network.key.span, message)
@@ -108,12 +113,13 @@ fn aliases(service: &Service, theirs: &Node, ours: &Node, context: &mut RuleCont
     }
 }
 
-/// Reports log options that are lost because the first file has none.
-fn options(service: &Service, ours: &Node, context: &mut RuleContext) {
-    let left = service.logging.as_ref().and_then(|it| it.options.as_ref());
-    for option in entries(ours, &["logging", "options"]) {
+/// Reports the log options in the `later` definition of a service that are missing from the merged `service`. Docker
+/// drops them if the first file has none.
+fn options(service: &Service, later: &Node, context: &mut RuleContext) {
+    let merged = service.logging.as_ref().and_then(|it| it.options.as_ref());
+    for option in entries(later, &["logging", "options"]) {
         let name = option.key.text.as_str();
-        if !left.is_some_and(|options| options.iter().any(|it| it.name.value == name)) {
+        if !merged.is_some_and(|options| options.iter().any(|it| it.name.value == name)) {
             context
                 .report(
                     option.key.span,

@@ -7,10 +7,14 @@ use swarm_plan_core::yaml::Node;
 use crate::rules::compose::merge_loses_entry::files::{both, pairs};
 use crate::rules::framework::rule::RuleContext;
 
+/// Reports a service that has a `healthcheck.test` in two consecutive stack files. Docker appends the later one to the
+/// earlier one, instead of replacing it.
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     for (base, over) in pairs(stack) {
-        for (_, theirs, ours) in both(base, over) {
-            if let (Some(first), Some(second)) = (test_place(theirs), test_place(ours)) {
+        for (_, earlier_service, later_service) in both(base, over) {
+            if let (Some(first), Some(second)) =
+                (test_place(earlier_service), test_place(later_service))
+            {
                 context
                     .report(
                         second,

@@ -7,6 +7,8 @@ use swarm_plan_core::yaml::Node;
 use crate::behavior::message_format::{backticked, backticked_snippet};
 use crate::rules::framework::rule::RuleContext;
 
+/// Reports a variable or label that one list sets twice with different values, as in
+/// `environment: [LOG_LEVEL=info, LOG_LEVEL=debug]`. Docker uses only the last one.
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     for file in &stack.files {
         let services = file.document.root.get("services").and_then(Node::as_map);

@@ -11,6 +11,8 @@ use crate::rules::framework::rule::RuleContext;
 /// The maximum depth of nested mappings that are compared.
 const DEPTH: usize = 16;
 
+/// Reports `false`, `0` or an empty value in a later stack file that fails to override an earlier one, such as
+/// `read_only: false`. Docker's merge takes these zero values for missing ones.
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     // Printing the merged stack is slow, and few files have such a value.
     let mut overrides = stack.files.iter().skip(1).flat_map(|it| entries(it.tree(), &["services"]));
@@ -21,9 +23,9 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     let merged = parse(SourceId::default(), &show(stack)).root;
     for file in stack.files.iter().skip(1) {
         for service in entries(file.tree(), &["services"]) {
-            let left = merged.get("services").and_then(|it| it.get(&service.key.text));
-            if let (Some(ours), Some(left)) = (service.node.as_map(), left) {
-                compare(ours, left, DEPTH, context);
+            let merged_service = merged.get("services").and_then(|it| it.get(&service.key.text));
+            if let (Some(written), Some(merged_service)) = (service.node.as_map(), merged_service) {
+                report_ignored_zeros(written, merged_service, DEPTH, context);
             }
         }
     }
@@ -37,13 +39,16 @@ fn has_zero(node: &Node) -> bool {
     }
 }
 
-fn compare(ours: &Map, merged: &Node, depth: usize, context: &mut RuleContext) {
-    for entry in &ours.entries {
-        let Some(left) = merged.get(&entry.key.text) else { continue };
-        let is_single = left.as_map().is_none() && left.as_list().is_none();
+/// Reports each `false`, `0` or empty value in the mapping `later`, from a later stack file, for which the `merged`
+/// stack still has another value. `depth` is the number of nested mappings that may still be entered.
+fn report_ignored_zeros(later: &Map, merged: &Node, depth: usize, context: &mut RuleContext) {
+    for entry in &later.entries {
+        let Some(result) = merged.get(&entry.key.text) else { continue };
+        let is_scalar = result.as_map().is_none() && result.as_list().is_none();
+        let keeps_earlier_value = is_scalar && !result.is_null() && !is_zero(result);
         match entry.node.as_map() {
-            Some(ours) if depth > 0 => compare(ours, left, depth - 1, context),
-            None if is_zero(&entry.node) && is_single && !left.is_null() && !is_zero(left) => {
+            Some(nested) if depth > 0 => report_ignored_zeros(nested, result, depth - 1, context),
+            None if is_zero(&entry.node) && keeps_earlier_value => {
                 let message =
                     format!("{} keeps the value of the earlier file", backticked(&entry.key.text));
                 context

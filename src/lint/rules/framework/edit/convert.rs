@@ -13,29 +13,34 @@ impl YamlCursor<'_> {
         self.moved(self.remove()?, self.up()?.insert(path, value)?, path.last()?)
     }
 
-    /// Joins the `removal` of this entry with its `insertion` under another `key`, which gets its comments. Returns `None`
-    /// if they have no room there, because the key is in braces.
+    /// Combines the `removal` of this YAML entry with its `insertion` under another `key`, and carries over the
+    /// comments above the entry and at the end of its line.
+    ///
+    /// Returns `None` if the comments have no room there, because the new key is in braces.
     fn moved(&self, removal: Patch, mut insertion: Patch, key: &str) -> Option<Patch> {
         let removed: String = removal.edits.iter().map(|it| self.bytes(it.span)).collect();
-        let above: Vec<_> =
+        let comments_above: Vec<_> =
             removed.lines().map(str::trim).filter(|it| it.starts_with('#')).collect();
         let end = written(self.node()).end();
         let rest_of_line = self.text.get(end..layout::line_end(self.text, end)).unwrap_or_default();
-        let has_trailing =
+        let has_trailing_comment =
             rest_of_line.trim_start().starts_with('#') && removed.contains(rest_of_line);
-        if above.is_empty() && !has_trailing {
+        if comments_above.is_empty() && !has_trailing_comment {
             return removal.and(insertion);
         }
 
         let text = &mut insertion.edits.first_mut()?.replacement;
+        // Comments need the new key to start a line of its own.
         let start = text
             .rfind(&format!("{key}:"))
             .filter(|it| text.contains('\n') && layout::before(text, *it).trim().is_empty())?;
-        if has_trailing {
+        if has_trailing_comment {
             text.insert_str(layout::line_end(text, start), rest_of_line);
         }
+        // Each comment gets the indentation of the key.
         let separator = [layout::line_break(self.text), layout::before(text, start)].concat();
-        let comments: String = above.iter().flat_map(|it| [*it, separator.as_str()]).collect();
+        let comments: String =
+            comments_above.iter().flat_map(|it| [*it, separator.as_str()]).collect();
         text.insert_str(start, &comments);
         removal.and(insertion)
     }
@@ -57,10 +62,14 @@ impl YamlCursor<'_> {
         self.moved(self.remove().filter(|_| has_siblings)?, base.insert(path, value)?, path.last()?)
     }
 
-    /// Returns a value for writing it elsewhere, or `None` if it has a string of several lines.
+    /// Copies a YAML value for inserting it elsewhere in the file. Block lists and mappings are taken apart, so that
+    /// they can get another indentation. Scalars, aliases and values in brackets keep their text.
+    ///
+    /// Returns `None` if such a text has several lines.
     fn copy_of(&self, node: &Node) -> Option<YamlFragment> {
         let text = self.bytes(written(node));
-        let is_block = node.place.via.is_none() && !self.is_flow(node);
+        let is_alias = node.place.via.is_some();
+        let is_block = !is_alias && !self.is_flow(node);
         match &node.value {
             Value::List(items) if is_block => items
                 .iter()
@@ -154,10 +163,12 @@ impl YamlCursor<'_> {
         Some(patch.changing(parent.node().span()).adding(parent.container_span(), &key.text))
     }
 
-    /// Converts a mapping to the list of its keys.
+    /// Converts a mapping to the list of its keys, as `depends_on: {db: {condition: service_started}}` to
+    /// `depends_on: [db]`.
     pub(crate) fn keys_to_list(&self) -> Option<Patch> {
         let node = self.node();
         let entries = own_entries(node);
+        // All entries must be written here, and not come from an alias or a merge key (`<<`).
         if node.place.via.is_some()
             || entries.is_empty()
             || entries.len() != node.as_map()?.entries.len()

@@ -112,10 +112,11 @@ impl YamlCursor<'_> {
         self.append_all(vec![value])
     }
 
-    /// Appends several items to this list.
+    /// Returns a patch that appends items to this YAML list, in its own style: in brackets, or on lines with dashes.
     pub fn append_all(&self, values: Vec<YamlFragment>) -> Option<Patch> {
         let node = self.node();
         let items = node.as_list()?;
+        // The items of an alias are written at its anchor.
         if node.place.via.is_some() {
             return None;
         }
@@ -126,10 +127,11 @@ impl YamlCursor<'_> {
             return Some(self.insert_in_flow(node, last, &texts.join(", ")).changing(node.span()));
         }
 
-        let dash = self.text.get(node.span().start()..)?.starts_with('-');
+        // The new items are aligned with the first dash, so give up if the list's text starts with something else.
+        let starts_with_dash = self.text.get(node.span().start()..)?.starts_with('-');
         let column = layout::before(self.text, node.span().start()).len();
         let lines = self.lines(&YamlFragment::List(values), column);
-        dash.then(|| self.insert_below(node.span().end(), &lines).changing(node.span()))
+        starts_with_dash.then(|| self.insert_below(node.span().end(), &lines).changing(node.span()))
     }
 
     /// Replaces this entry with one that has another key.

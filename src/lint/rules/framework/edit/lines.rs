@@ -26,12 +26,16 @@ pub fn steps(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
 /// The most items that are matched in their order, which can take quadratic time.
 const MAX_MATCHED: usize = 4_000;
 
-/// Like [`steps`], in bounded time. If the changed part is long, an item that only moves within it counts as equal.
+/// Returns the diff operations that turn `old` into `new`, in bounded time.
+///
+/// An exact diff can take quadratic time. If the changed part is long, this only lists the items that were removed or
+/// added, and ignores those that moved.
 pub fn bounded_steps(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
+    // The changed part is what lies between the common prefix and the common suffix.
     let start = old.iter().zip(new).take_while(|(old, new)| old == new).count();
     let rests = old[start..].iter().rev().zip(new[start..].iter().rev());
-    let same = start + rests.take_while(|(old, new)| old == new).count();
-    if old.len() + new.len() - 2 * same <= MAX_MATCHED {
+    let common_length = start + rests.take_while(|(old, new)| old == new).count();
+    if old.len() + new.len() - 2 * common_length <= MAX_MATCHED {
         return steps(old, new);
     }
 
@@ -40,8 +44,9 @@ pub fn bounded_steps(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
     let added = without_counterpart(new, old).into_iter();
     let added = added.map(|at| DiffOp::Insert { old_index: start, new_index: at, new_len: 1 });
     let steps: Vec<_> = removed.chain(added).collect();
+    // Only the order differs. Replace the whole changed part, so that the lists don't look equal.
     if steps.is_empty() {
-        let [old_len, new_len] = [old, new].map(|it| it.len() - same);
+        let [old_len, new_len] = [old, new].map(|it| it.len() - common_length);
         return vec![DiffOp::Replace { old_index: start, old_len, new_index: start, new_len }];
     }
     steps

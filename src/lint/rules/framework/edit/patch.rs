@@ -62,11 +62,14 @@ impl Patch {
     pub fn and(mut self, mut other: Self) -> Option<Self> {
         move_out_of_removals(&self.edits, &mut other.edits);
         move_out_of_removals(&other.edits, &mut self.edits);
+        // Two insertions of lines at one offset become one edit, if their indentation decides their order.
         join(&mut self.edits, &mut other.edits);
         self.edits.append(&mut other.edits);
         self.edits.sort();
         self.changes.append(&mut other.changes);
 
+        // In one file, each edit must end before the next starts. The last comparison rejects two insertions at the
+        // same offset, whose order would be ambiguous.
         let apart = self.edits.is_sorted_by(|a, b| {
             a.span.source != b.span.source
                 || (a.span.end() <= b.span.start()
@@ -107,24 +110,27 @@ impl Patch {
     }
 }
 
-/// Merges insertions of whole lines at the same offset, such as the end of the file. The more
-/// deeply indented one comes first, because it belongs to the preceding entry.
+/// Moves an insertion of whole lines from `others` into the one of `edits` at the same offset, such as the end of the
+/// file. The more deeply indented one comes first, because it belongs to the preceding entry.
+///
+/// With equal indentation, nothing decides their order, so both stay as they are.
 fn join(edits: &mut [Edit], others: &mut Vec<Edit>) {
     // At the end of a file without a final line break, the new lines start with one.
     const BREAKS: [char; 2] = ['\r', '\n'];
-    let depth = |it: &Edit| {
+    let indent = |it: &Edit| {
         it.replacement.trim_start_matches(BREAKS).bytes().take_while(|byte| *byte == b' ').count()
     };
-    let is_lines = |it: &Edit| {
+    let inserts_lines = |it: &Edit| {
         it.span.range().is_empty()
             && (it.replacement.ends_with('\n') || it.replacement.starts_with(BREAKS))
     };
     others.retain(|other| {
-        let same = edits.iter_mut().find(|it| it.span == other.span && is_lines(it));
-        let Some(it) = same.filter(|it| is_lines(other) && depth(it) != depth(other)) else {
+        let same = edits.iter_mut().find(|it| it.span == other.span && inserts_lines(it));
+        let Some(it) = same.filter(|it| inserts_lines(other) && indent(it) != indent(other)) else {
             return true;
         };
-        let (first, second) = if depth(it) > depth(other) { (&*it, other) } else { (other, &*it) };
+        let (first, second) =
+            if indent(it) > indent(other) { (&*it, other) } else { (other, &*it) };
         it.replacement = format!("{}{}", first.replacement, second.replacement);
         false
     });

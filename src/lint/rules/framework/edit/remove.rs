@@ -54,7 +54,8 @@ impl YamlCursor<'_> {
         written(self.node()).end().max(key)
     }
 
-    /// Removes the only entry or item of a collection, leaving `{}` or `[]`.
+    /// Removes the only entry or item of a YAML collection, and leaves `{}` or `[]`, because a key without a value
+    /// would be null. `holder` is the entry that has the collection as its value.
     fn empty(&self, holder: &YamlCursor) -> Option<Patch> {
         let container = self.container()?;
         let brackets = if self.key().is_some() { "{}" } else { "[]" };
@@ -64,14 +65,16 @@ impl YamlCursor<'_> {
 
         let lines = self.block_lines()?;
         let key = holder.key()?.span;
-        let colon = key.end() + self.text.get(key.end()..)?.find(':')? + 1;
-        let rest_of_line = self.text.get(colon..layout::line_end(self.text, colon))?;
+        let colon_end = key.end() + self.text.get(key.end()..)?.find(':')? + 1;
+        let rest_of_line = self.text.get(colon_end..layout::line_end(self.text, colon_end))?;
         let is_blank = rest_of_line.trim().is_empty() || rest_of_line.trim_start().starts_with('#');
-        if !is_blank || lines.start < colon {
+        // The brackets go after the colon. That needs the collection to start on a later line, with at most a comment
+        // in between, and no anchor or tag.
+        if !is_blank || lines.start < colon_end {
             return None;
         }
 
-        Patch::edit(self.span(colon, colon), format!(" {brackets}"))
+        Patch::edit(self.span(colon_end, colon_end), format!(" {brackets}"))
             .and(Patch::edit(self.span(lines.start, lines.end), ""))
     }
 
@@ -111,7 +114,8 @@ impl YamlCursor<'_> {
         Some(self.span(start, comma_end + gap))
     }
 
-    /// Returns the span to remove from a block collection.
+    /// Returns the text to delete in order to remove this entry or item from a YAML collection without brackets.
+    /// Usually, these are its whole lines. Returns `None` if its layout doesn't allow that.
     fn block_part(&self) -> Option<Span> {
         if let Some(lines) = self.block_lines() {
             let lines = layout::with_gap(self.text, lines);
@@ -123,27 +127,30 @@ impl YamlCursor<'_> {
         let [first, next, ..] = own_entries(container) else { return None };
         let start = self.key()?.span.start();
         let next = next.key.span.start();
-        let dashes = layout::before(self.text, start);
-        let in_item = first.key.span.start() == start
-            && dashes.contains('-')
-            && dashes.chars().all(|c| c == ' ' || c == '-')
+        let prefix = layout::before(self.text, start);
+        let follows_dash = prefix.contains('-') && prefix.chars().all(|c| c == ' ' || c == '-');
+        // The next key must start its line, and nothing else may be on the rest of this one.
+        let can_move_up = first.key.span.start() == start
+            && follows_dash
             && layout::before(self.text, next).chars().all(|c| c == ' ')
             && layout::is_rest_of_line_blank(self.text, self.end());
-        in_item.then(|| self.span(start, next))
+        can_move_up.then(|| self.span(start, next))
     }
 
-    /// Returns the lines of the entry or item, or `None` if it shares a line with something else.
+    /// Returns the byte range of the whole lines of this YAML entry or list item, with the comments that belong to it.
+    /// Returns `None` if it shares a line with something else.
     fn block_lines(&self) -> Option<Range<usize>> {
         let start = self.start();
         let end = self.end();
         let before = layout::before(self.text, start);
 
+        // An entry starts at its key, and a list item at the dash before its value.
         let column = match self.key() {
             Some(_) => before.len(),
             None => before.strip_suffix(' ')?.trim_end_matches(' ').strip_suffix('-')?.len(),
         };
-        let blank = before.get(..column)?.chars().all(|c| c == ' ');
-        if !blank || !layout::is_rest_of_line_blank(self.text, end) {
+        let starts_line = before.get(..column)?.chars().all(|c| c == ' ');
+        if !starts_line || !layout::is_rest_of_line_blank(self.text, end) {
             return None;
         }
 

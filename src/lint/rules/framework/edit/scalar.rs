@@ -40,16 +40,18 @@ pub fn to_yaml_scalar(value: &str) -> String {
     scalar(value, None, true).unwrap_or_else(|| yaml_double(value))
 }
 
-/// Formats a string as a single-line YAML scalar, preferring the style of `quote`. Each candidate
-/// is parsed to verify that it reads back as `value`.
+/// Formats a string as a YAML scalar on one line, in the style of `quote` if possible, and otherwise in double quotes.
+/// `flow` says that it goes between brackets or braces, where characters such as `,` need quotes.
 pub(super) fn scalar(value: &str, quote: Option<char>, flow: bool) -> Option<String> {
     let candidates = match quote {
         Some('\'') => [format!("'{}'", value.replace('\'', "''")), yaml_double(value)],
+        // Double quotes need no fallback. The empty candidate is skipped below.
         Some(_) => [yaml_double(value), String::new()],
         None => [value.to_owned(), yaml_double(value)],
     };
 
-    let reads = |written: &String| {
+    // Parse each candidate, because without quotes, `true` would be a boolean and `a #b` would have a comment.
+    let reads_back = |written: &String| {
         let text = if flow { format!("[{written}]") } else { format!("a: {written}") };
         let document = yaml::parse(SourceId::default(), &text);
         let node = match &document.root.value {
@@ -60,7 +62,10 @@ pub(super) fn scalar(value: &str, quote: Option<char>, flow: bool) -> Option<Str
             && document.comments.is_empty()
             && node.and_then(|it| it.as_text()) == Some(value)
     };
-    candidates.into_iter().filter(|it| !it.is_empty() && !it.contains(['\n', '\r'])).find(reads)
+    candidates
+        .into_iter()
+        .filter(|it| !it.is_empty() && !it.contains(['\n', '\r']))
+        .find(reads_back)
 }
 
 fn yaml_double(value: &str) -> String {

@@ -35,6 +35,7 @@ impl<'a> YamlCursor<'a> {
         let mut site = self.clone();
         loop {
             let node = site.node();
+            // Don't descend into an alias, whose text is at its anchor.
             if node.place.via.is_some() {
                 return None;
             }
@@ -43,7 +44,8 @@ impl<'a> YamlCursor<'a> {
             site.steps.push((node, at));
             let value = site.node();
             let is_key = site.key().is_some_and(|it| it.span == span);
-            if is_key || (value.span() == span && value.place.via.is_none()) {
+            let is_alias = value.place.via.is_some();
+            if is_key || (value.span() == span && !is_alias) {
                 return Some(site);
             }
         }

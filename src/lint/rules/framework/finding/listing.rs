@@ -74,7 +74,11 @@ impl Finding {
         !is_copy && (!is_accepted || is_other_secret)
     }
 
-    /// Returns what its copies in other stacks have in common with it. `sources` are those of its stack.
+    /// Returns the keys by which a report recognizes this finding in other stacks, so that it shows it only once.
+    /// `sources` are the files of its own stack.
+    ///
+    /// Stacks that share a file have the finding at the same place, which `in_file` describes. Stacks that are in
+    /// conflict, or that don't fit on the nodes together, each have it in their own file, and share `conflict`.
     #[doc(hidden)]
     pub fn copies(&self, sources: &Sources) -> CopyKeys {
         let rule = self.rule;
@@ -84,6 +88,7 @@ impl Finding {
             _ => None,
         };
         let conflict = self.conflict().or(shortage).map(|it| (rule, severity, it.clone()));
+        // The subject of a conflict lists its stacks, which are left out of the comparison.
         let subject = self.subjects.first().map(FindingSubject::without_stacks);
         let file = sources.get(self.span.source).name.clone();
         CopyKeys {

@@ -130,7 +130,10 @@ impl Finding<Stated> {
         }
     }
 
-    /// Moves it to the next `stage`.
+    /// Turns a finding as its rule has stated it into one that reports can use. `stage` has what is decided about it
+    /// afterwards, such as whether it stops the deploy.
+    ///
+    /// The type parameter changes, so `..self` can't copy the other fields.
     pub(super) fn with_stage(self, stage: Decided) -> Finding {
         Finding {
             rule: self.rule,
