@@ -104,10 +104,12 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let Some(known) = known_or_base(service, deployment.stack) else { continue };
         let old = diff.running.service(&change.name);
         let Some((old, new)) = old.zip(deployment.spec(service)) else { continue };
+        // A serving task in a real swarm proves that the program has started before.
         let is_running = diff.running.is_real_swarm() && old.versions().serving().next().is_some();
         let old = &old.spec.task_template.container_spec;
         let new = &new.task_template.container_spec;
 
+        // The old values only remain if the program stores them, and the change keeps that volume or database.
         let Some(store) = FirstValues::of(service, &known).filter(|it| stays(it, change, old, new))
         else {
             continue;
@@ -118,6 +120,9 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         };
 
         let has_unseen_variables = may_have_had_unseen_variables(service, change, old);
+        // A variable that the change adds only corrects a value if all old variables are known. Programs with a
+        // `first_start_store`, such as Keycloak, have no default password, so there it only replaces an older name.
+        let can_be_corrected = !has_unseen_variables && known.program().first_start_store.is_none();
         for name in &known.program().first_start {
             // A database that never started has no password to keep.
             if is_password(name)
@@ -126,15 +131,13 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 continue;
             }
             let changed = changed_variable(name, service, change, old, new);
-            // A program with a store has no default password, so a new variable only replaces an older name.
             let corrected = || {
-                corrected_variable(name, service, &known, change, old).filter(|_| {
-                    !has_unseen_variables && known.program().first_start_store.is_none()
-                })
+                corrected_variable(name, service, &known, change, old).filter(|_| can_be_corrected)
             };
             let Some(span) = changed.or_else(corrected) else { continue };
-            // The data still has the value from before the last deploy, unless that has moved it to a new place.
-            let is_source = |path: &str| {
+            // Undoing the last update brings back the value that the data still has. That only holds if the variable,
+            // the secrets and the place of the data all return to their earlier state. `path` is a path in the spec.
+            let is_value_or_data_setting = |path: &str| {
                 [
                     &format!(".Env[{name}"),
                     ".Secrets[",
@@ -144,12 +147,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 .iter()
                 .any(|it| path.contains(it))
             };
-            if facts
-                .running
-                .reverts
-                .of(&service.name.value)
-                .is_some_and(|it| it.restores(is_source))
-            {
+            let revert = facts.running.reverts.of(&service.name.value);
+            if revert.is_some_and(|it| it.restores(is_value_or_data_setting)) {
                 continue;
             }
 
@@ -236,8 +235,10 @@ fn corrected_variable(
     let without_prefix = |it: &'_ str| it.split_once('_').map(|(_, rest)| rest.to_owned());
     let aliases = known.program().first_start.iter();
     let aliases: Vec<_> = aliases.filter(|it| without_prefix(it) == without_prefix(name)).collect();
+    // A value that came from a file or as a hash can't be compared, so it may have been right.
     let had_file = aliases.iter().any(|alias| {
         let file = file_support(service, alias).reader().map(|it| it.variable);
+        // Some images take the path in the plain variable, which then doesn't show that a file was used.
         let mut others =
             file.into_iter().filter(|it| it != *alias).chain([format!("{alias}_HASH")]);
         others.any(|it| value_of(old, &it).is_some())
@@ -245,11 +246,13 @@ fn corrected_variable(
 
     let was_wrong = match aliases.iter().find_map(|it| value_of(old, it)) {
         _ if had_file => false,
+        // The plain variable held the path of a secret, and the change adds the `_FILE` variant in its place.
         Some(value) if !value.is_empty() => {
             added.name.value != name
                 && (value.starts_with("/run/secrets/")
                     || (value.starts_with('/') && secret_at(old, value).is_some()))
         }
+        // Without a value, the program took its default password, unless a script or a config file set one.
         _ => is_password(name) && !may_set_elsewhere(name, known, old),
     };
     was_wrong.then(|| added.name.span())
@@ -267,6 +270,9 @@ fn is_password(name: &str) -> bool {
 }
 
 /// Whether a program can have created its data in a `container`, because it needs no password or has one.
+///
+/// For example, `postgres` exits unless it has `POSTGRES_PASSWORD` or `POSTGRES_HOST_AUTH_METHOD=trust`. Each pattern
+/// in `needed.enough` is either a part of a variable's name, or such a whole `NAME=value`.
 fn could_start(known: &RecognizedImage, container: &ContainerSpec) -> bool {
     let program = known.program();
     let Some(needed) = &program.needs_password else { return true };
@@ -274,12 +280,15 @@ fn could_start(known: &RecognizedImage, container: &ContainerSpec) -> bool {
     let first_word = |name: &'_ str| name.split('_').next().map(str::to_owned);
     let is_enough = |variable: &String, pattern: &String| {
         let (name, value) = variable.split_once('=').unwrap_or((variable, ""));
+        // A password can also be given in a file or as a hash.
         let name = name.strip_suffix("_FILE").or(name.strip_suffix("_HASH")).unwrap_or(name);
-        // A pattern is a part of a name, which a misspelled name such as `DB_ROOT_PASSWORD` has too.
+        // `DB_ROOT_PASSWORD` matches the pattern `ROOT_PASSWORD` too, so require the program's own prefix, as in
+        // `MYSQL_`.
         let is_read = name.ends_with("PASSWORD")
             && program.first_start.iter().any(|it| first_word(it) == first_word(name));
         variable == pattern || (is_read && name.contains(pattern) && !value.is_empty())
     };
+    // A custom entrypoint, or a command that mentions a password, may set one itself.
     let has_own_start = !container.command.is_empty() || mentions(container, "PASSWORD");
     has_own_start
         || container.env.iter().any(|it| needed.enough.iter().any(|pattern| is_enough(it, pattern)))

@@ -174,15 +174,23 @@ fn creating_command<'a>(source: &Text, stack: &'a Stack) -> Option<&'a ScriptedV
     commands.iter().find(|it| it.name == name.value)
 }
 
-/// Returns a volume that stays on its node when a task moves, preferably that of `data`, and what this assumes.
+/// Returns a volume that stays on its node when a task of `service` moves, and what this assumes. It prefers `data`,
+/// the mount of the data directory of a known image.
+///
+/// Several replicas only count if each has its own volume, as with `name: "data-{{.Task.Slot}}"`.
 fn volume_left_behind<'a>(
     service: &'a Service,
     data: Option<&'a Mount>,
     stack: &'a Stack,
 ) -> Option<(&'a Text, Option<Assumption>)> {
-    match (data.and_then(|it| own_volume(it, stack)), known_replica_count(service)?) {
+    match (
+        data.and_then(|it| external_or_per_slot_volume(it, stack)),
+        known_replica_count(service)?,
+    ) {
+        // The stack file doesn't show the driver of an external volume.
         (Some((volume, Own::External)), 1) => Some((volume, Some(Assumption::LocalDriver))),
         (Some((volume, Own::PerSlot)), 1..) => Some((volume, None)),
+        // Otherwise, any local volume that the only replica can write to may have data.
         (None, 1) => {
             let written = service.volumes.iter().filter(|it| is_writable(it));
             let local = data.into_iter().chain(written).find_map(|it| local_volume(it, stack));
@@ -209,17 +217,22 @@ enum Own {
     External,
 }
 
-fn own_volume<'a>(mount: &'a Mount, stack: &Stack) -> Option<(&'a Text, Own)> {
+/// Returns the volume of a `mount` if it is external or exists once for each replica slot, and probably stays on its
+/// node. [`local_volume`] covers neither kind.
+fn external_or_per_slot_volume<'a>(mount: &'a Mount, stack: &Stack) -> Option<(&'a Text, Own)> {
     let source = volume_source(mount)?;
     let volume = find_volume_declaration(stack, &source.value)?;
+    // Driver options, other drivers and cluster volumes can all give several nodes the same data.
     let is_plain = volume.driver_opts.as_ref().is_none_or(Vec::is_empty)
         && matches!(text(volume.driver.as_ref()), "" | "local")
         && volume.cluster_spec.is_none();
     let name = text(volume.value.name.as_ref());
 
     match (is_true(&volume.external), may_be_per_task(volume)) {
+        // `group:NAME` selects a cluster volume.
         _ if !is_plain || name.starts_with("group:") => None,
         (false, true) if name.contains(".Task.Slot") => Some((source, Own::PerSlot)),
+        // `check_scripted` reports a network volume that the deploy script creates.
         (true, false) if creating_command(source, stack).is_none() => Some((source, Own::External)),
         _ => None,
     }

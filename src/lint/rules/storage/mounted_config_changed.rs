@@ -172,8 +172,9 @@ pub enum ConfigUptake {
 }
 
 impl MountedFile<'_> {
-    /// Says what the running tasks make of an edit.
+    /// Returns whether an edit to this bind-mounted file takes effect although the spec of its service stays the same.
     pub fn uptake(&self, stack: &Stack) -> ConfigUptake {
+        // There is no task that could keep the old content.
         if known_replica_count(self.service) == Some(0) {
             return ConfigUptake::Applied;
         }
@@ -182,6 +183,8 @@ impl MountedFile<'_> {
         }
 
         if !self.is_config() {
+            // On a developer's machine, a mounted file that is no configuration is taken for source code that is
+            // picked up without a restart.
             let is_source_code = stack.context.nodes.are_for_development();
             return if is_source_code { ConfigUptake::Applied } else { ConfigUptake::Unknown };
         }
@@ -201,16 +204,21 @@ impl MountedFile<'_> {
         !is_prometheus || may_have_option
     }
 
-    /// Returns the uptake if the program may read the file again by itself.
+    /// Returns whether an edit takes effect because the program reads the file again by itself. Returns `None` if it is
+    /// not known to do so.
     fn by_reloading(&self, stack: &Stack) -> Option<ConfigUptake> {
+        // Git replaces a file instead of editing it, and a task that mounts only that file keeps seeing the old one.
         if self.is_alone {
             return None;
         }
 
+        // Traefik watches the files that have its routes. `unread` are those that it may load, but whose text is
+        // unknown.
         if let Some(proxy) = proxy_of(self.service, stack) {
             if proxy.watches_target(&self.target) && !proxy.unread.contains(&self.target) {
                 return Some(ConfigUptake::Applied);
             }
+            // It reads its other files, such as `traefik.yml`, only at its start. Any further file is in doubt.
             let is_read_once =
                 proxy.files.contains(&self.target) && !proxy.watches_target(&self.target);
             return (!is_read_once).then_some(ConfigUptake::Unknown);
@@ -221,6 +229,8 @@ impl MountedFile<'_> {
         Some(if reload.is_uncertain { ConfigUptake::Unknown } else { ConfigUptake::Applied })
     }
 
+    /// Whether this file is among those that the running program reads again, according to one `reload` entry of the
+    /// table of known programs. The entry can require an option that turns the reloading on.
     fn is_covered_by(&self, reload: &Reload) -> bool {
         // A short option must be a whole word. A feature can be one of several in a value.
         let is_option = |word: &str| {
@@ -236,6 +246,7 @@ impl MountedFile<'_> {
             self.target.ends_with(&reload.suffix)
                 && !reload.except.iter().any(|it| self.target.contains(it))
         };
+        // Prometheus reloads its targets but not its rules. Both are YAML files, but only the targets are a list.
         is_enabled && is_watched() && (!reload.is_list || self.is_yaml_list())
     }
 

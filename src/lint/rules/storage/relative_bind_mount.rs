@@ -90,15 +90,19 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports mounts whose source depends on where the deploy runs, such as `./data` or `${PWD}/data`.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in &service.volumes {
         let is_bind = mount.has_type(MountType::Bind);
         let source = if is_bind { mount.source.as_ref() } else { None };
+        // A named volume with `o: bind` mounts a directory too. Docker expands variables in its path, but not `./`.
         let Some(source) = source.or_else(|| bound_directory(mount, stack)) else { continue };
 
         let written = source_part(context.text(source.span()));
         let is_relative_bind = is_bind && is_relative(written, source, stack);
+        // The inventory can list paths that every node has.
         let is_shared = stack.context.inventory.shared_paths.contains_path(&source.value);
+        // With `-c <(…)`, relative paths start in `/dev/fd`. That doesn't affect `~`, and a variable may be absolute.
         if is_relative_bind && stack.tool.reads_descriptor && !written.starts_with(['~', '$']) {
             report_in_descriptors(source, written, context);
         } else if !is_shared && (is_relative_bind || is_of_shell(written)) {
@@ -253,8 +257,10 @@ fn is_of_shell(written: &str) -> bool {
     matches!(name, Some("HOME" | "PWD"))
 }
 
-/// Whether Docker made the source absolute, because it is relative or has a relative default.
+/// Whether Docker made the source of a bind mount absolute, because it is relative or has a relative default.
+/// `written` is its text in the file, such as `./data` or `${DATA:-./data}`, and `source` is the resolved path.
 fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
+    // There is no path to judge if it is unknown, empty, or a template that the node fills in.
     if FieldValue::of(source).is_unknown() || source.value.is_empty() || source.value.contains("{{")
     {
         return false;
@@ -266,10 +272,13 @@ fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
             && written.starts_with(|it: char| it.is_alphanumeric() || ".~_".contains(it));
     }
 
+    // The resolved path of `${DATA:-./data}` probably comes from the default if it contains `data`.
     let default = written.split_once('-').and_then(|(_, rest)| rest.split('}').next());
     let relative = default.filter(|it| it.starts_with(['.', '~']));
     let tail = relative.map(|it| it.trim_start_matches(['.', '~', '/']).trim_end_matches('/'));
-    tail.is_some_and(|it| !it.is_empty() && source.value.contains(it))
+    let uses_default = tail.is_some_and(|it| !it.is_empty() && source.value.contains(it));
+    // A variable that leads into the stack's directory was probably relative too, unless that directory is `/`.
+    uses_default
         || (stack.working_dir.len() > 1 && path_contains(&stack.working_dir, &source.value))
 }
 

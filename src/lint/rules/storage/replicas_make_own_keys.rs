@@ -63,7 +63,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a `wordpress` service whose replicas each write their own `wp-config.php`, with random keys for the login
+/// cookie.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    // A private copy or a locally built image may have its own settings, and the `cli` tags serve no site.
     let is_stock = recognized_image(service).is_some_and(|it| {
         it.name() == "wordpress" && !it.is_copy() && !it.tag.is_some_and(|tag| tag.contains("cli"))
     });
@@ -73,10 +76,13 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
     let has_variable =
         |start: &str| service.environment.iter().any(|it| it.name.starts_with(start));
+    // The entrypoint writes the file only if a `WORDPRESS_` variable is set and its working directory has none yet.
+    // Another command may skip that step.
     let writes_settings = has_variable("WORDPRESS_")
         && command_line(service).next().is_none()
         && service.working_dir.is_none()
         && !may_exist(service, "/var/www/html/wp-config.php");
+    // `WORDPRESS_LOGGED_IN_KEY` and `WORDPRESS_LOGGED_IN_SALT` give all replicas the same keys.
     let may_have_keys = has_variable("WORDPRESS_LOGGED_IN_") || has_unknown_variable(service);
     // With sticky sessions, a user stays on the replica that signed the cookie.
     let mut labels = service.deploy.iter().flat_map(|it| &it.labels);

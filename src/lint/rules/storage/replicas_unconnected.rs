@@ -122,14 +122,17 @@ fn database(product: &Product) -> Option<&'static str> {
     (keeps && !product.speaks.is_empty()).then_some(product.speaks)
 }
 
-/// Returns whether the replicas might form a cluster, or clients can address them individually.
+/// Returns whether the replicas of a database might form a cluster, or clients can address them individually, as with
+/// `endpoint_mode: dnsrr`. `speaks` is its protocol, such as `Redis`.
 fn may_be_cluster(service: &Service, speaks: &str) -> bool {
+    // A value that only the deploy knows might turn clustering on.
     let has_unknown_setting = || {
         has_unknown_option(service)
             || has_unknown_variable(service)
             || has_unknown_target(service)
             || service.hostname.as_ref().is_some_and(could_be_anything)
     };
+    // So might a config, an env file, or a file, script or template that these values hint at (`UNSEEN`).
     let may_have_unseen_settings = || {
         let words = service.command.iter().chain(&service.entrypoint).flatten();
         let targets = service.volumes.iter().filter_map(|it| it.target.as_ref());

@@ -169,9 +169,10 @@ pub(super) fn second_writer<'a>(service: &'a Service, stack: &Stack) -> Option<S
     let source = mount.source.as_ref()?;
 
     // The data is not shared if each replica has its own node or its own volume.
-    let one_each = may_have_one_per_node(service);
+    let has_own_node = may_have_one_per_node(service);
     let volume = find_volume_declaration(stack, &source.value);
-    let one_each = one_each || volume.is_some_and(|it| may_be_per_task(it));
+    let one_each = has_own_node || volume.is_some_and(|it| may_be_per_task(it));
+    // A source such as `/srv/db-{{.Task.Slot}}` differs for each replica, and an unknown one might.
     if one_each || source.contains("{{") || could_be_anything(source) {
         return None;
     }

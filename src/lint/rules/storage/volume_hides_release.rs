@@ -86,15 +86,20 @@ pub(crate) const RULE: Rule = Rule {
 const COPYING: [&str; 10] =
     ["cp", "curl", "git", "install", "ln", "mv", "rsync", "tar", "unzip", "wget"];
 
+/// Reports a named volume that covers the program of an image that is built here, as `state:/app` covers `/app/server`.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    // A mount whose target is unknown might be the one that provides the program.
     if service.volumes.is_empty() || has_unknown_target(service) {
         return;
     }
+    // A start command that runs `cp`, `rsync` or the like may bring each new release into the volume.
     let start = BuiltStart::of(service, stack).filter(|it| !it.mentions(&COPYING));
     let Some(start) = start else { return };
+    // Only a program that the Dockerfile copies into the image is part of a release.
     let program = start.program_file().filter(|it| start.dockerfile.layout.has_copy_at(it));
     let Some(program) = program else { return };
 
+    // A config or a secret at the program's path takes precedence over the volume.
     let is_config =
         ContainerMounts::of(service, stack).holder(&program).is_some_and(|it| it.is_file);
     let Some(mount) = innermost_mount(service, &program).filter(|_| !is_config) else { return };
@@ -142,6 +147,7 @@ fn may_fill(other: &Service, mount: &Mount, service: &Service) -> bool {
 
     let is_writer =
         |it: &&Mount| text(it.source.as_ref()) == text(mount.source.as_ref()) && is_writable(it);
+    // At another target, even the same image sees both its own new program and the volume, and can copy between them.
     other.volumes.iter().filter(is_writer).any(|it| {
         has_other_program
             || has_copy_command

@@ -95,7 +95,7 @@ fn check_unknown(options: &[Named<Text>], context: &mut RuleContext) {
     }
 }
 
-/// Reports the first option that lacks another one.
+/// Reports the first option in `driver_opts` that lacks one which it requires, such as `o` without `type`.
 fn check_missing(options: &[Named<Text>], context: &mut RuleContext) {
     let missing = NEEDS.iter().find_map(|(name, needed)| {
         let written = option(options, name)?;
@@ -107,7 +107,7 @@ fn check_missing(options: &[Named<Text>], context: &mut RuleContext) {
     // `nfs-volume-options` gives more specific advice for file servers.
     let is_share = option(options, "type")
         .is_some_and(|it| matches!(&*it.value.value, "nfs" | "nfs4" | "cifs"));
-    if is_share && missing != "type" {
+    if is_share {
         return;
     }
 

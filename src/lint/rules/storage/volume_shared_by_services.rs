@@ -137,7 +137,7 @@ fn check_readers(
     for (volume, users) in users_by_volume(stack) {
         let (readers, writers): (Vec<_>, Vec<_>) =
             users.iter().partition(|it| it.only_reads(volume));
-        // Users that can move have their own finding.
+        // Unless the users are pinned or global (`are_meant_to_meet`), `check` reports that they can move apart.
         if readers.is_empty() || writers.is_empty() || !are_meant_to_meet(&users, stack) {
             continue;
         }
@@ -165,6 +165,7 @@ fn have_opposite_constraints(one: &Named<Service>, other: &Named<Service>) -> bo
     one.iter().any(|own| other.iter().any(|it| exclude_each_other(own.constraint, it.constraint)))
 }
 
+/// Reports a service that reads a local `volume`, but can never run on the node of the `writer`.
 fn report_reader(
     volume: &str,
     reader: &VolumeUser,
@@ -178,6 +179,7 @@ fn report_reader(
         backticked(volume)
     );
     let share = SuggestedAction::ReplaceMount.help_with_caveats(SHARE);
+    // Don't suggest moving the reader to the writer's only node if its replicas don't fit on one.
     let help = if needs_several_nodes(reader.service) && writer.moves(stack) == HoldsOnNodes::No {
         share
     } else {

@@ -55,9 +55,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports each label that the rule's `require` option lists, and that is missing or empty in `deploy.labels`.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for name in context.required() {
         let mut labels = service.deploy.iter().flat_map(|it| &it.labels);
+        // A name with an unknown variable, such as `com.${TEAM}`, might turn out to be the required one.
         let may_have_label = labels.any(|label| {
             (label.name.value == *name && !label.value.is_empty())
                 || could_start_with(&label.name, name)

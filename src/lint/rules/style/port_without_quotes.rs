@@ -49,13 +49,16 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a port mapping in the short syntax that has no quotes, such as `8080:80`.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let mut last = None;
     for port in service.ports.iter().filter(|it| it.short) {
         let written = context.text(port.place.span);
+        // Skip quoted strings, aliases and block scalars.
         let is_plain = !written.starts_with(['"', '\'', '*', '|', '>']);
         // A range gives several ports with the same place.
         let is_reported = last == Some(port.place.span);
+        // Only a value with a colon can be misread as a number in base 60.
         if !is_plain || !written.contains(':') || is_reported {
             continue;
         }

@@ -48,11 +48,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an item of a service's `volumes` whose quotes are unnecessary.
 fn check(stack: &Stack, context: &mut RuleContext) {
     texts::each(stack, &mut |path, item| {
         let KeyOrText::Text(text, node) = item else { return };
         let ["services", _, "volumes", "[]"] = path else { return };
         let has_quotes = context.text(node.span()).starts_with(['"', '\'']);
+        // `to_yaml_scalar` adds quotes only if YAML needs them.
         if !has_quotes || to_yaml_scalar(text) != text {
             return;
         }

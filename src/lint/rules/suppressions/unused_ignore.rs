@@ -57,18 +57,20 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Returns whether a rule name in a comment has no effect.
-fn is_idle(name: &Name) -> bool {
+fn has_no_effect(name: &Name) -> bool {
     matches!(name.standing, SuppressionUsage::Unused | SuppressionUsage::Powerless)
 }
 
+/// Reports each rule name in an ignore comment that silences nothing: either there is no such finding, or it is an
+/// error from Docker, which a comment cannot turn off.
 fn check(directive: &Directive, context: &mut RuleContext) {
-    for name in directive.names.iter().filter(|it| is_idle(it)) {
+    for name in directive.names.iter().filter(|it| has_no_effect(it)) {
         let what = if directive.names.len() == 1 {
             "remove the comment".to_owned()
         } else {
             format!("remove {} from the comment", backticked(&name.id))
         };
-        let patch = without(name, directive, context.whole_text(name.span));
+        let patch = removal_patch(name, directive, context.whole_text(name.span));
         let fix = Patch::safe(patch, what.as_str());
 
         let message = match name.standing {
@@ -86,8 +88,8 @@ fn check(directive: &Directive, context: &mut RuleContext) {
 
 /// Returns a patch that removes a rule name from a comment, or the whole comment if none of its
 /// names has an effect.
-fn without(name: &Name, directive: &Directive, text: &str) -> Option<Patch> {
-    if directive.names.iter().all(is_idle) {
+fn removal_patch(name: &Name, directive: &Directive, text: &str) -> Option<Patch> {
+    if directive.names.iter().all(has_no_effect) {
         return Some(Patch::comment(text, directive.span));
     }
 
@@ -95,6 +97,7 @@ fn without(name: &Name, directive: &Directive, text: &str) -> Option<Patch> {
     let end = name.span.end();
     let behind = text.get(end..)?;
     let before = text.get(..start)?.trim_end();
+    // Remove the comma after the name with it, or the comma before it if it is the last name.
     let range = match behind.trim_start().strip_prefix(',') {
         Some(rest) => start..text.len() - rest.trim_start().len(),
         None => before.strip_suffix(',')?.len()..end,

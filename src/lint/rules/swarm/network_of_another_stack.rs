@@ -134,9 +134,11 @@ fn check_script(stack: &Stack, context: &mut RuleContext) {
     for network in own {
         let name = network.real_name(&stack.context.stack_name);
         let mut commands = stack.context.builds.networks.iter();
+        // Docker takes a network with the label `com.docker.stack.namespace` for the stack's own.
         let Some(command) = commands.find(|it| it.name == name && !it.has_stack_label) else {
             continue;
         };
+        // The deploy only creates the networks that a service uses.
         if !stack.services.iter().any(|it| it.is_on_network(&network.name)) {
             continue;
         }
@@ -154,18 +156,21 @@ fn check_script(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports an external network that no stack creates, while one creates it with its own prefix.
+/// Reports an external network whose name lacks the prefix of the stack that creates it.
+///
+/// For example, this stack expects `proxy`, but the stack `edge` defines that key, and so creates `edge_proxy`.
 fn check_prefixes(stack: &Stack, context: &mut RuleContext) {
-    let first = |key: Use| stack.neighborhood().stacks(key).next().map(|(other, _)| other);
+    let first_stack_that =
+        |key: Use| stack.neighborhood().stacks(key).next().map(|(other, _)| other);
     for network in stack
         .networks
         .iter()
         .filter(|network| FieldValue::of(network.external.as_ref()).is(|external| *external))
     {
         let FieldValue::Known(name) = FieldValue::of(network.value.name.as_ref()) else { continue };
-        let Some(other) = first(Use::Prefixes(name.value.clone())) else { continue };
+        let Some(other) = first_stack_that(Use::Prefixes(name.value.clone())) else { continue };
         // If other stacks expect the same name, someone creates it by hand.
-        if first(Use::Joins(name.value.clone())).is_some() {
+        if first_stack_that(Use::Joins(name.value.clone())).is_some() {
             continue;
         }
 

@@ -29,13 +29,15 @@ pub(super) fn report(kind: Object, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports the edited files from which the script would create such an object.
+/// Reports each edited file from which the deploy script would create a secret or config again, after removing the old
+/// one. Swarm refuses that removal while a service uses the object, so the edit is not deployed.
 pub(super) fn report_edits(kind: Object, diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     let change = context.change_facts();
     for removal in refused_removals(&stack.context.builds, stack)
         .iter()
         .filter(|it| it.recreated.kind == kind.word())
     {
+        // A changed file is linked to this object only by its `reason`, a sentence that names the object.
         let edited = change
             .unfollowed_files()
             .iter()
@@ -55,7 +57,7 @@ pub(super) fn report_edits(kind: Object, diff: &Diff, stack: &Stack, context: &m
             .draft()
             .downgrade_to(Severity::Warning)
             .with_subject(FindingSubject::named(file));
-        // At the key, this would be taken for the finding that the stack had before.
+        // Point at `external`. At the object's key, this would be taken for the finding of `report`, which is not new.
         let Some(external) = &removal.declaration.external else { continue };
         explain(draft.report(external.place, message), removal);
     }

@@ -10,7 +10,8 @@ use crate::rules::framework::diagnostic::Fix;
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment, to_yaml_scalar};
 use crate::rules::framework::rule::RuleContext;
 
-/// Returns a fix that gives the object an unused name. Containers keep the path of its file.
+/// Returns a fix that gives a changed config or secret an unused name, because Swarm cannot change the content of an
+/// existing one. Its path in the containers stays the same.
 pub(super) fn rename(
     change: &Change,
     diff: &Diff,
@@ -25,6 +26,7 @@ pub(super) fn rename(
 
     let title = |new: &str| format!("rename the {kind} to {}", backticked(new));
     let (patch, new) = match ObjectRename::of(change, diff, &ObjectNames::of(stack)) {
+        // The name already has a hash of the content, so updating that follows the user's own scheme and is safe.
         ObjectRename::Hash(name) => {
             return Patch::safe(set_name(&declaration, &change.name, &name), title(&name));
         }
@@ -45,9 +47,10 @@ fn set_name(declaration: &YamlCursor, old: &str, new: &str) -> Option<Patch> {
     }
 }
 
-/// Renames the key of an object, and each reference to it.
+/// Renames the key of a config or secret in its top-level `section`, and each reference to it.
 fn rename_key(root: &YamlCursor, section: &str, old: &str, new: &str) -> Option<Patch> {
     let declaration = root.child(section)?.child(old)?;
+    // With an explicit `name`, a new key would not give the object a new name in the swarm.
     if declaration.node().get("name").is_some() {
         return None;
     }

@@ -58,6 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a published port that Swarm needs for its own traffic, such as 7946.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let configured =
         context.surroundings.cluster.and_then(|it| it.settings.data_path_port.as_ref());
@@ -67,6 +68,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         let protocol = port.transport();
         let number = published.value;
 
+        // `RESERVED` has the default data path port. If the swarm uses another, that one is taken, and 4789 is free.
         let usual = match number {
             _ if number == data_path => DATA_PATH,
             DATA_PATH => continue,

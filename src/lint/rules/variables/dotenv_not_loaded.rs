@@ -110,6 +110,7 @@ fn check_written_file(stack: &Stack, context: &mut RuleContext) {
         |used: &&VariableUse| !used.is_set && written.iter().any(|it| it.name == used.name);
     let lost: Vec<_> = stack.variables.iter().filter(is_lost).collect();
     let (Some(first), Some(deploy)) = (lost.first(), written.first()) else { return };
+    // If a service gets `.env`, as through `env_file`, the job probably writes it for that purpose.
     if passes_dotenv_to_containers(stack) {
         return;
     }

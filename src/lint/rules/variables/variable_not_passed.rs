@@ -139,7 +139,9 @@ pub(super) fn decisive_use<'a>(
     uses.min_by_key(|it| !it.is_required)
 }
 
+/// Reports a variable that the deploy script assigns without `export`, at the place where the stack uses it.
 fn not_exported(lost: &LostVariable, used: &VariableUse, context: &mut RuleContext) {
+    // All variables that one deploy command loses in this way are reported as one finding.
     let cause = SharedCause {
         key: format!("export {}", location(lost)),
         affected: lost.name.clone(),
@@ -158,6 +160,8 @@ fn not_exported(lost: &LostVariable, used: &VariableUse, context: &mut RuleConte
         .help(Help::from("add `export`").or("run `set -a` before the assignment or `source`"));
 }
 
+/// Reports the variables that `sudo docker stack deploy` loses, each at the place where the stack uses it. Those of one
+/// command share a cause, and so are reported as one finding.
 fn dropped_by_sudo(dropped: &[(&LostVariable, &VariableUse)], context: &mut RuleContext) {
     let names: Vec<_> = dropped.iter().map(|(lost, _)| lost.name.as_str()).collect();
     for (lost, used) in dropped {
@@ -372,11 +376,14 @@ fn has_effect(used: &VariableUse, stack: &Stack) -> bool {
         [section, ..] if section.starts_with("x-") => false,
         ["services", _, key, ..] if key.starts_with("x-") || IGNORED_KEYS.contains(&key) => false,
         ["services", name, "environment", ..] => {
+            // The merged service has only the value that wins for each variable.
             let mut variables = stack.service(name).into_iter().flat_map(|it| &it.environment);
             variables.any(|it| it.place.span == used.place.span)
         }
         _ => {
-            // Lists and labels are merged by their content, so any later one might replace the value.
+            // The value counts if it is in the last file that has its path. Lists and labels are merged by their
+            // content, so any later one might replace it. The path is therefore cut off after the key of a list (before
+            // `[]`), or after `labels`.
             let end = path.iter().position(|it| matches!(*it, "[]" | "labels"));
             let length = end.map_or(path.len(), |at| at + usize::from(path[at] == "labels"));
             let mut files = stack.files.iter().rev();

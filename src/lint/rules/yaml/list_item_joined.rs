@@ -59,7 +59,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a list item that is indented too far, so that YAML joins it to the value above it.
 fn check(stack: &Stack, context: &mut RuleContext) {
+    // If Docker rejects the joined value, that error already explains the mistake.
     let rejected = stack.problems.iter().filter(|it| explains_value(it));
     let rejected: BTreeSet<Span> = rejected.map(|it| it.span).collect();
     // Aliases repeat a value.
@@ -79,6 +81,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             _ => {
                 let Some(joined) = JoinedItem::of(node, context) else { continue };
                 let span = node.span();
+                // The value has such an error if the first one from its start onwards lies inside it.
                 let start = Span::new(span.source, span.start(), span.start());
                 let has_error = rejected.range(start..).next().is_some_and(|it| span.contains(*it));
                 if !has_error && reported.insert(span) {

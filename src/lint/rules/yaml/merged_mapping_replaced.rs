@@ -65,12 +65,14 @@ pub(crate) const RULE: Rule = Rule {
 const DEPTH: usize = 64;
 const MOST_KEYS: usize = 100;
 
+/// For each `<<: *base`, reports the keys next to it that replace a nested mapping of `base` instead of extending it.
 fn check(stack: &Stack, context: &mut RuleContext) {
     for document in stack.files.iter().map(|it| &it.document) {
         for anchor in &document.anchors {
             let Some(base) = anchored(&document.root, anchor.span).and_then(Node::as_map) else {
                 continue;
             };
+            // Each alias is compared with every key, so this bounds the work.
             if base.entries.len() > MOST_KEYS {
                 continue;
             }
@@ -125,16 +127,19 @@ fn around(root: &Node, span: Span) -> Option<&Map> {
 /// Returns the child of `node` in which `span` may lie, by binary search over the children's
 /// positions.
 fn child(node: &Node, span: Span) -> Option<&Node> {
+    // A node with `via` comes from an alias, so its children are written elsewhere.
     if node.place.via.is_some() {
         return None;
     }
     match &node.value {
         Value::Map(map) => {
+            // Merged entries are written elsewhere too. They follow the mapping's own, which are in source order.
             let own = &map.entries[..map.entries.partition_point(|it| it.key.via.is_none())];
             let after = own.partition_point(|it| it.key.span.start() <= span.start());
             after.checked_sub(1).map(|at| &own[at].node)
         }
         Value::List(items) => {
+            // For an item that is an alias, take the position of the alias, and not that of its anchor.
             let end = |it: &Node| it.place.via.unwrap_or(it.span()).end();
             items.get(items.partition_point(|it| end(it) < span.start()))
         }

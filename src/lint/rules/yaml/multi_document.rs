@@ -50,17 +50,18 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the `---` that starts a second YAML document in a stack file.
 fn check(problem: &Problem, context: &mut RuleContext) {
     if !matches!(problem.fact, StackProblemDetails::SecondDocument) {
         return;
     }
-    // The manifests of Kubernetes have several documents, and get one error as a whole.
+    // A file for another program, such as a Kubernetes manifest, gets one error as a whole from `not-a-stack-file`.
     let mut files = context.stack().into_iter().flat_map(|it| &it.files);
     if files.any(|it| it.source == problem.span.source && program_of(it).is_some()) {
         return;
     }
 
-    // In a file that is read alone, a `---` before all content starts the first document.
+    // A `---` before all content only starts a second document if the deploy appends this file to another one.
     let before = &context.sources().get(problem.span.source).text[..problem.span.start()];
     let starts_joined_file =
         before.lines().map(str::trim).all(|it| it.is_empty() || it.starts_with('#'));

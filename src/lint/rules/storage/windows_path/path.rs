@@ -9,6 +9,7 @@ use crate::behavior::mounts::bind_source;
 use crate::behavior::services::may_be_on_windows;
 use crate::rules::framework::rule::RuleContext;
 
+/// Reports a bind mount of a Windows path, such as `C:\data:/data`, in a service for Linux nodes.
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if may_be_for_windows(service) {
         return;
@@ -17,6 +18,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
     for mount in &service.volumes {
         let Some(source) = bind_source(mount) else { continue };
         let target = text(mount.target.as_ref());
+        // A target with a drive shows that the container is meant for Windows.
         if starts_with_drive(&source.value) && !starts_with_drive(target) {
             context
                 .report(source, format!("no Linux node has the path {}", backticked(&source.value)))

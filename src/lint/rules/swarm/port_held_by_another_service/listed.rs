@@ -27,6 +27,7 @@ impl<'a> PortOwners<'a> {
     }
 }
 
+/// Reports each published port that a running service already has, according to the inventory.
 pub(super) fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let taken = taken_ports(deployment);
 
@@ -34,6 +35,7 @@ pub(super) fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
         let places = published_places(service);
         let spec = deployment.spec(service);
         let ports = spec.and_then(|it| it.endpoint_spec.as_ref()).map_or(&[][..], |it| &it.ports);
+        // 0 means that Swarm picks a free port.
         for port in ports.iter().filter(|it| it.published_port != 0) {
             let key = (port.published_port, port.transport());
             if let Some(other) = taken.get(&key).and_then(|owners| owners.conflicting(port)) {
@@ -44,9 +46,11 @@ pub(super) fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Returns the running services that publish each port, by its number and protocol.
+/// Returns the running services that publish each port, by its number and protocol. Port 0, for which Swarm picks a
+/// free one, is left out.
 fn taken_ports<'a>(deployment: &StackOnCluster<'a>) -> FxHashMap<(u32, &'a str), PortOwners<'a>> {
-    // Skip the stack's own services, because the deploy replaces them. One with a mistake has no spec.
+    // Skip the stack's own services, because the deploy replaces them. Take their names from the file, because a
+    // service with a mistake has no spec.
     let keys = deployment.stack.services.iter().map(|it| &it.name.value);
     let own: FxHashSet<String> = keys.map(|it| Namespace(deployment.name).qualify(it)).collect();
 

@@ -67,6 +67,8 @@ pub(super) fn by_one_script(stack: &Stack, context: &mut RuleContext) {
     check(stack, None, context);
 }
 
+/// Reports each published port that another stack of the swarm publishes too. With a `cluster`, these are the stacks
+/// that use the same inventory. Without one, they are the remaining stacks.
 fn check(stack: &Stack, cluster: Option<&Cluster>, context: &mut RuleContext) {
     if stack.neighborhood().is_alone() {
         return;
@@ -75,11 +77,13 @@ fn check(stack: &Stack, cluster: Option<&Cluster>, context: &mut RuleContext) {
     for service in &stack.services {
         for port in published(service) {
             if let Some(user) = first_conflict(stack, cluster, port) {
-                // The deploy of the other stack may set a variable to another value.
+                // `Named` only suggests that both stacks run in one swarm. And if the other port comes from a variable,
+                // its deploy may set another value.
                 let is_sure =
                     user.tie > SameSwarmEvidence::Named && !user.port.at.is_interpolated();
                 report_refused(service, port, &user, user.conflict(stack), is_sure, context);
             } else if let Some(cluster) = cluster {
+                // The manager accepts two ports in host mode, but their tasks then need separate nodes.
                 let mut on_host =
                     users(stack, Some(cluster), PortKey { is_host: true, ..port.key() });
                 if let Some(user) = on_host.find(|it| are_crowded(service, it, cluster)) {
@@ -110,6 +114,7 @@ fn users<'a>(
 ) -> impl Iterator<Item = PortOwner<'a>> {
     let neighborhood = stack.neighborhood();
     let all = neighborhood.services(key);
+    // The rule runs twice: with a `cluster` for the stacks that use the same nodes, and without one for the others.
     let all = all.filter(move |it| (it.tie == SameSwarmEvidence::Nodes) == cluster.is_some());
     all.filter_map(move |IndexedService { stack, service, tie, order }| {
         let service = &service.service;
@@ -146,6 +151,8 @@ fn published(service: &Service) -> impl Iterator<Item = PublishedPort> {
     service.ports.iter().filter_map(published)
 }
 
+/// Reports a `port` that `user`, a service of another stack, publishes too, so that Docker refuses the second deploy.
+/// Unless `is_sure`, the finding only assumes that both stacks meet in one swarm.
 fn report_refused(
     service: &Named<Service>,
     port: PublishedPort,
@@ -190,6 +197,8 @@ fn occupied_nodes(service: &Service, nodes: usize) -> Option<usize> {
     Some(usize::try_from(known_replica_count(service)?).map_or(nodes, |tasks| tasks.min(nodes)))
 }
 
+/// Reports a host-mode `port` that `user`, a service of another stack, needs too, with too few nodes for the tasks of
+/// both.
 fn report_pending(
     service: &Named<Service>,
     port: PublishedPort,

@@ -59,11 +59,13 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
     }
 }
 
-/// Names the port that a running service keeps from the changed one, and that service.
+/// Returns the message for a changed service that asks for a port which another running service has. It names the port
+/// and that service if they can be found.
 fn taken_port_message(change: &Change, diff: &Diff) -> String {
     let new = change.key.as_ref().and_then(|it| diff.specs.services.get(it));
     for port in new.into_iter().flat_map(published_ports) {
         let number = (port.published_port, port.transport());
+        // The manager accepts the same port twice only if both are in host mode.
         let conflicts = |held: &PortConfig| {
             (held.published_port, held.transport()) == number
                 && (held.is_ingress() || port.is_ingress())

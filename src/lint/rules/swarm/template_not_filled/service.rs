@@ -8,6 +8,7 @@ use swarm_plan_core::value::template::{FIELDS, placeholders};
 use crate::behavior::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
 
+/// Reports placeholders such as `{{.Task.Slot}}` in the keys of a service in which Swarm does not replace them.
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let words = [&service.command, &service.entrypoint].into_iter().flatten().flatten();
     let labels = service.deploy.iter().flat_map(|it| &it.labels).chain(&service.labels);
@@ -28,6 +29,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
     }
 }
 
+/// Reports the first of Swarm's placeholders in `text`. `place` says where that is, such as "a label".
 fn report(text: &Text, place: &str, context: &mut RuleContext) {
     if !text.value.contains("{{") {
         return;

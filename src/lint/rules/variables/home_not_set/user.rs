@@ -6,6 +6,7 @@ use crate::behavior::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::shared::texts::{self, KeyOrText};
 
+/// Reports a mount whose source starts with the home directory of a named user, such as `~bob/data`.
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     texts::of_services(stack, &["volumes"], &mut |path, item| {
         let KeyOrText::Text(text, node) = item else { return };

@@ -6,6 +6,8 @@ use swarm_plan_core::stack::{Service, Stack};
 use crate::behavior::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
 
+/// Reports an empty value in `environment`, such as `DEBUG: ""` or `- DEBUG=`, that Docker replaces with the value of
+/// the same variable in the shell that deploys.
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for variable in service.environment.iter().filter(|it| it.from_shell) {
         let name = variable.name.value.as_str();
