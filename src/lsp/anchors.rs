@@ -17,7 +17,11 @@ pub(super) fn effective_path(text: &str, offset: usize, written: &[String]) -> V
     first_use(text, offset, written, &mut BTreeSet::new()).unwrap_or_else(|| written.to_vec())
 }
 
-/// Follows aliases until `path` is outside all `x-` blocks. `followed` has the offsets of those that were tried.
+/// Returns the path at which the key or value at `offset` is first used outside all `x-` blocks. `path` is where it is
+/// written. With `deploy: *rolling` in the service `web`, `x-rolling.replicas` becomes `services.web.deploy.replicas`.
+///
+/// An alias can itself be in an `x-` block, so this recurses. `followed` has the offsets of the aliases that were
+/// tried, which ends cycles and bounds the search.
 fn first_use(
     text: &str,
     offset: usize,
@@ -33,6 +37,7 @@ fn first_use(
         let Some(anchored) = path_of_value(text, anchor).filter(|it| is_in_extension(it)) else {
             continue;
         };
+        // Skip anchors on other values. `inside` is the rest of `path` below the anchored value.
         let Some(inside) = path.strip_prefix(anchored.as_slice()) else { continue };
 
         for (alias, mut used) in aliases(text, anchor) {

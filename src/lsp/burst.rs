@@ -60,7 +60,8 @@ impl EditBurst {
         self.earlier.iter().filter_map(moved).collect()
     }
 
-    /// Returns the earlier diagnostics that the user has not fixed. `found` are those of the current text.
+    /// Returns the diagnostics to show while the user types: those from before the first edit that are not fixed yet.
+    /// `found` are those of the current text, of which the new ones are held back until a pause.
     pub(super) fn unfixed(
         &self,
         document: &OpenDocument,
@@ -68,6 +69,7 @@ impl EditBurst {
     ) -> Vec<Diagnostic> {
         let mut unedited = self.unedited(document);
         let is_earlier = |now: &Diagnostic| {
+            // A diagnostic whose text was edited has lost its position (`bytes`), so only its message identifies it.
             let mut edited = self.earlier.iter().filter(|it| it.bytes.is_none());
             unedited.iter().any(|it| is_same_finding(it, now))
                 || edited.any(|it| it.diagnostic.message == now.message)

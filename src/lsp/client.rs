@@ -189,6 +189,8 @@ fn section(value: &Value) -> Map<String, Value> {
 }
 
 impl ClientSettings {
+    /// Reads the server's section of the editor's configuration. Any key that is `false`, as in
+    /// `{"completion": false}`, turns off the feature of that name. A value of the wrong type counts as absent.
     fn of(map: &Map<String, Value>) -> Self {
         let off = map
             .iter()

@@ -130,13 +130,16 @@ impl Commit {
         Some(OtherStacks { earlier, pruned: pruned.map(StackDeploy::stack_name).collect() })
     }
 
-    /// Returns the files of the commit, and the deploy that a stack follows unless it is new.
+    /// Returns the files of the commit, and how the commit deploys the stack of `snapshot`. The latter is `None` for a
+    /// new stack.
     fn version(
         &mut self,
         snapshot: &CheckSnapshot,
     ) -> Result<(SharedFileSource, Option<StackDeploy>), InputError> {
         let key = &snapshot.job.key;
         let today = &snapshot.related;
+        // `pairs` caches which stack of the commit each current stack matches. Renew it if stacks were added or
+        // removed.
         if !self.pairs.contains_key(key) || self.pairs.len() != today.deploys.len() {
             let deploys: Vec<_> = today.keys.iter().map(|it| today.deploys[it].clone()).collect();
             self.pairs =
@@ -144,7 +147,10 @@ impl Commit {
         }
 
         let mut new = snapshot.deploy.clone().with_name(snapshot.name.clone());
-        let old = self.earlier.version(self.pairs.get(key).copied().flatten(), &mut new, true)?;
+        // Without a match, compare with the old version of the same files, even if nothing deployed them then.
+        let has_explicit_files = true;
+        let index = self.pairs.get(key).copied().flatten();
+        let old = self.earlier.version(index, &mut new, has_explicit_files)?;
         Ok((self.earlier.texts(), old))
     }
 }
@@ -224,7 +230,11 @@ fn read_commit(
     Some((Mutex::new(Commit { earlier, neighbors, pairs: BTreeMap::new() }), record))
 }
 
-/// Records the inputs that a commit takes from the disk, such as an ignored `.env`, and those that are still missing.
+/// Records the files outside Git on which the stacks of a commit can depend, so that the cached commit can be dropped
+/// when one of them changes or appears.
+///
+/// These are the ignored files whose content is read from the disk, such as `.env`, and the files that were looked for
+/// but don't exist.
 fn unversioned(
     commit: &dyn Files,
     snapshot: &CheckSnapshot,
@@ -232,6 +242,7 @@ fn unversioned(
 ) -> AccessRecord {
     let env_files = snapshot.related.deploys.values().flat_map(StackDeploy::all_env_files);
     let mut asked: Vec<_> = env_files.map(|it| (FileAccess::Content, it.clone())).collect();
+    // A question is one access to the disk that the server has made, such as reading a file or listing a directory.
     projects.for_each_question(|question, path| asked.push((question, path.to_owned())));
 
     let disk = RecordingFiles::new(&Disk);
@@ -252,12 +263,17 @@ fn reads_the_same(snapshot: &CheckSnapshot, commit: &dyn Files) -> bool {
             .holds_where(commit, |it, _| matches!(it, FileAccess::Content | FileAccess::Names))
 }
 
+/// Returns the result for a stack that differs from `old`, its state in the last commit. It has the findings about the
+/// change, such as a removed route, that the ordinary check of the `snapshot` does not show.
 fn different(snapshot: &CheckSnapshot, old: Arc<OldState>) -> SinceLastCommit {
-    let mut found = consequences(&snapshot.with_unknown_variables(), None, &old, false).findings;
+    // The deploy runs elsewhere, so it may set variables that the editor lacks.
+    let inputs = snapshot.with_unknown_variables();
+    let places_tasks = false;
+    let mut found = consequences(&inputs, None, &old, places_tasks).findings;
     let checked = &snapshot.report.findings;
 
     found.retain(|new| {
-        // The error that takes a route down is already on its line.
+        // Don't report a removed route if the ordinary check has an error about the fault that takes it down.
         let is_cause = |known: &Finding| {
             known.stage.is_certain
                 && known.route_faults().any(|fault| new.route_faults().any(|it| it == fault))
@@ -270,6 +286,8 @@ fn different(snapshot: &CheckSnapshot, old: Arc<OldState>) -> SinceLastCommit {
             && !checked.iter().any(|it| it.is_at_place_of(new))
     });
 
+    // The ordinary check can excuse an error with a guess, such as that another file declares a missing network. Add
+    // the errors for which the old version disproves that guess.
     if let Some(before) = old.stack().and_then(|it| it.written_inputs()) {
         found.extend(rejections_without_assumptions(before, snapshot, &snapshot.analysis.stack));
     }

@@ -131,11 +131,13 @@ fn comment(line: &str) -> Option<usize> {
     None
 }
 
-/// Returns the context if the cursor is in the unclosed rule list of a `swarm-plan:` comment.
+/// Returns the context if the cursor at `offset` is in the rule list of a comment such as `# swarm-plan: ignore[a, b`.
+/// The comment begins at `start`.
 fn directive(text: &str, start: usize, offset: usize) -> Option<CursorContext> {
     let comment = text.get(start..offset)?;
     let names = comment.find("swarm-plan:")?;
     let open = comment[names..].find('[')? + names;
+    // The rule id that is being typed starts after the bracket, or after the last comma or space in the list.
     let typed = comment.rfind(['[', ',', ' ']).filter(|it| *it >= open)? + 1;
     (!comment[open..].contains(']')).then(|| CursorContext {
         path: Vec::new(),
@@ -144,6 +146,7 @@ fn directive(text: &str, start: usize, offset: usize) -> Option<CursorContext> {
         end: word_end(text, offset, true),
         column: 0,
         flow: false,
+        // As in a string, the text here is not YAML syntax.
         quoted: true,
     })
 }

@@ -36,12 +36,14 @@ pub(super) struct StacksAroundFile {
 }
 
 impl StacksAroundFile {
-    /// Finds the stacks for the file at `path`, as `check` does.
+    /// Finds the stacks that include the file at `path` (`own`), and the other stacks on their swarms (`around`), as
+    /// `check` does.
     pub(super) fn of(server: &Server, path: &Path) -> Self {
         let files = server.files();
         let workspace = server.projects.workspace(&files, &server.environment);
         let jobs = server.projects.stacks_of(path, &files);
 
+        // This gives all stacks of a job's project, each linked to the others on its swarm.
         let related =
             |job| RelatedStacks::around(job, &server.projects, &server.environment, &files);
         let own: Vec<_> =
@@ -61,8 +63,11 @@ impl StacksAroundFile {
         self.own.iter().map(id).collect()
     }
 
-    /// Returns the bytes of `key` in a host, if it means that service for all services that use the
-    /// same text. `own` are the results of [`Self::own_hosts`].
+    /// Returns the bytes of a host name that can be edited when the service `key` is renamed, such as `db` in
+    /// `postgres://db:5432`. `own` are the results of [`Self::own_hosts`].
+    ///
+    /// Several services can share that text through an anchor or a file. Returns `None` unless it means the service
+    /// `key` for all of them.
     pub(super) fn certain_name(
         &self,
         host: &HostMention,
@@ -85,8 +90,10 @@ impl StacksAroundFile {
         named.flat_map(|it| it.source.files.iter().cloned()).collect()
     }
 
-    /// Prepares the stacks that include the file, or else those around it with this `name`, and collects what `read`
-    /// finds in them. It also gets a function that returns the file of a span.
+    /// Loads some stacks, calls `read` on each, and collects its results. Without a `name`, these are the stacks that
+    /// include the file. With one, they are the other stacks of the swarm that have this name.
+    ///
+    /// The second argument of `read` returns the path of the file that a span is in.
     pub(super) fn read<T>(
         &self,
         name: Option<&str>,

@@ -20,7 +20,8 @@ use crate::lsp::target::{holds, written};
 /// The code action kind of these refactorings.
 pub(super) const KIND: &str = "refactor.rewrite";
 
-/// Returns the refactorings that apply at the start of the requested range, and that none of the `offered` actions makes.
+/// Returns the refactorings for the start of the requested range: switching an item between its short and long syntax,
+/// and moving a variable into a secret, unless one of the `offered` quick fixes does that.
 pub(super) fn of(
     context: &ActionContext,
     fixer: &RepositoryFixer,
@@ -31,6 +32,7 @@ pub(super) fn of(
     let Some(file) = stack.files.iter().find(|it| it.source == context.source) else {
         return Vec::new();
     };
+    // With a syntax error or a duplicate key, the tree may not match the text that would be edited.
     if !file.document.errors.is_empty() || !file.document.duplicates.is_empty() {
         return Vec::new();
     }
@@ -123,7 +125,10 @@ enum Form {
 }
 
 impl Form {
-    /// Writes the entry in the style of its list, which the text `before` it on its line shows.
+    /// Returns the YAML text of this list item. `before` is the text before the item on its line.
+    ///
+    /// After the dash of a block list, the long syntax gets one aligned line for each key. Anywhere else, as inside
+    /// `[…]`, it becomes `{target: 80, published: 8080}`.
     fn write(self, before: &str) -> String {
         let entries: Vec<_> = match self {
             Self::Short(text) => return text,

@@ -46,6 +46,8 @@ pub(super) fn of(context: &ActionContext, projects: &ProjectCache) -> Vec<Editor
     found
 }
 
+/// Returns a quick fix for `finding` that adds `names` to `given` in the settings file, which lists the variables that
+/// are set at deploy time. If the stack has no settings file, the edit goes to the default path.
 fn declare(
     context: &ActionContext,
     projects: &ProjectCache,

@@ -52,8 +52,8 @@ fn suppresses(context: &ActionContext, edit: &Edit, rule: &str) -> bool {
         && count(&after, id::UNUSED_IGNORE) <= count(before, id::UNUSED_IGNORE)
 }
 
-/// Returns an action for each impact of the change since the last commit that can be planned. Its comment accepts only
-/// that finding.
+/// Returns actions that accept an effect of the edits since the last commit as intentional, such as a major upgrade of
+/// a database. Each adds a comment like `ignore[image-major-jump: 17]`, which accepts only that change.
 fn acceptances(context: &ActionContext) -> Vec<EditorAction> {
     let impacts = context.snapshot.consequences().iter();
     let here = impacts.filter(|it| it.can_be_planned() && context.touches(it.span));
@@ -65,6 +65,7 @@ fn acceptances(context: &ActionContext) -> Vec<EditorAction> {
             return None;
         }
         let mut candidates = edits(context, &name, impact.span).into_iter();
+        // Prefer the last candidate, a comment above the line, where reports also tell the user to put it.
         let edit = candidates.rfind(|it| context.preserves_specs(std::slice::from_ref(it)))?;
         Some(EditorAction {
             title: format!("Accept this change with `ignore[{name}]`"),

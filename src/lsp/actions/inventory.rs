@@ -14,6 +14,7 @@ pub(super) fn of(context: &ActionContext) -> Vec<EditorAction> {
     here.filter_map(|it| correction(it, context.text())).collect()
 }
 
+/// Returns a quick fix that replaces an unknown key or value in an inventory with the closest known one.
 fn correction(problem: &Problem, text: &str) -> Option<EditorAction> {
     let (Kind::UnknownKey { key: word, known } | Kind::UnknownWord { word, known, .. }) =
         &problem.kind
@@ -21,6 +22,7 @@ fn correction(problem: &Problem, text: &str) -> Option<EditorAction> {
         return None;
     };
     let meant = message_format::closest_spelling(word, known.iter().copied())?;
+    // The span can cover more than the word, such as its quotes.
     let start = text.get(problem.span.range())?.find(word.as_str())?;
 
     let span = problem.span.part(start, start + word.len());

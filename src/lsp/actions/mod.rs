@@ -119,18 +119,19 @@ fn is_disabled(action: &Value) -> bool {
     action.get("disabled").is_some()
 }
 
-/// Returns the current checks of the stacks that have a file. An inventory is checked by itself.
+/// Returns an up-to-date check of each stack that includes the file at `path`, or of the inventory if that is the file.
 fn snapshots(server: &mut Server, path: &Path) -> Vec<SharedSnapshot> {
     let Some(document) = server.documents.get(path) else { return Vec::new() };
     let files = server.files();
     let mut jobs = server.projects.jobs(document, &files);
     match server.role(path) {
         DocumentRole::Stack | DocumentRole::Draft => {}
+        // The job without stack files checks the inventory alone. The others check the stacks that use it.
         DocumentRole::Inventory => jobs.retain(|it| it.key.files.is_empty()),
         DocumentRole::Settings | DocumentRole::Nothing => return Vec::new(),
     }
 
-    // The stored check of an inventory waits for a pause, but edits must fit the current text.
+    // The cached check of an inventory lags behind until the user stops typing, but edits must fit the current text.
     if let Some(current) = files.with_current_text(path) {
         let check_now = |job| check(job, &server.projects, &server.environment, &current).into();
         return jobs.into_iter().map(check_now).collect();

@@ -65,9 +65,11 @@ pub(super) fn offer(
     json
 }
 
-/// Handles `workspace/executeCommand`: saves the passwords of a fix, and sends its edit.
+/// Handles `workspace/executeCommand` for a fix that removes passwords from a file. It saves them first, so that they
+/// are not lost, and then asks the client to make the edit.
 pub(in crate::lsp) fn execute(server: &mut Server, params: &Value) -> Result<Value, RequestError> {
     let failure = |message: String| RequestError::new(ErrorCode::RequestFailed, message);
+    // The only argument is the number under which `offer` has stored the fix.
     let number = params["arguments"][0].as_u64().filter(|_| params["command"] == COMMAND);
     let offered = server.password_fixes.offered.iter().find(|(it, ..)| Some(*it) == number);
     let Some((_, edit, passwords)) = offered.cloned() else {
@@ -85,8 +87,10 @@ pub(in crate::lsp) fn execute(server: &mut Server, params: &Value) -> Result<Val
     sent.map(|()| Value::Null).map_err(|it| failure(it.to_string()))
 }
 
-/// If this is the client's answer to an edit, says where the passwords are, or deletes the copies that are not needed.
+/// Handles the client's answer to an edit that removes passwords from a file, after [`execute`] has saved copies of
+/// them. Tells the user where the copies are, or deletes them if the client has not made the edit.
 pub(in crate::lsp) fn finish(server: &mut Server, response: &Response) {
+    // Ignore the answers to other requests.
     if !response.id.to_string().contains(&format!("{REQUEST}-")) {
         return;
     }

@@ -21,9 +21,12 @@ pub(super) struct CompletedFile {
 }
 
 impl CompletedFile {
-    /// Returns `None` if the file has a syntax error that no completion repairs.
+    /// Parses the current file as it will be after a completion, with a stand-in for the word at the cursor. Returns
+    /// `None` if the file has a syntax error that no completion repairs.
     pub(super) fn of(context: &CompletionInputs) -> Option<Self> {
         let place = context.place;
+        // `x` stands for the completed word. The variants add what may still be missing, such as a closing quote or
+        // bracket, and the first one that parses is used.
         let stand_ins: &[&str] = match place.slot {
             _ if place.quoted => &["x", "x\"", "x'", "x\"]", "x']"],
             _ if place.flow => &["x", "x]", "x}"],
@@ -56,6 +59,8 @@ impl CompletedFile {
         patch.edits.into_iter().map(|it| self.in_real_file(it)).collect()
     }
 
+    /// Converts an edit of the text with the stand-in to one of the real file. Returns `None` if it touches the word at
+    /// the cursor and cannot be moved.
     fn in_real_file(&self, edit: Edit) -> Option<Edit> {
         if edit.span.end() < self.word.start {
             return Some(edit);
@@ -67,6 +72,7 @@ impl CompletedFile {
             self.moved_away(&edit)?
         };
 
+        // Offsets after the word shift, because the stand-in has another length.
         let real = |offset: usize| {
             offset.checked_sub(self.completed_word_end).map_or(offset, |it| self.word.end + it)
         };

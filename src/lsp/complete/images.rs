@@ -69,8 +69,9 @@ impl Server {
                 let Some(value) = line.trim_start().strip_prefix("image:") else { continue };
                 let value = value.split(" #").next().unwrap_or_default();
                 let value = value.trim().trim_matches(['"', '\'']);
-                let is_whole = !value.is_empty() && !value.contains(['$', '{', '*', '&', ' ']);
-                if is_whole && image::tag(value).is_some_and(|it| !it.is_empty()) {
+                // Count only literal names with a tag, and no variables, templates, aliases or anchors.
+                let is_literal = !value.is_empty() && !value.contains(['$', '{', '*', '&', ' ']);
+                if is_literal && image::tag(value).is_some_and(|it| !it.is_empty()) {
                     *counts.entry(value.to_owned()).or_default() += 1;
                 }
             }

@@ -126,12 +126,15 @@ fn new_list_items(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     found
 }
 
+/// Returns the completion for one key of the schema, with a snippet for its value and a detail such as
+/// "string, required, since 3.4".
 fn key(context: &CompletionInputs, entry: &'static KeyDoc, required: bool) -> CompletionCandidate {
     let mut path = context.place.path.clone();
     path.push(entry.name.to_owned());
     let mut item =
         CompletionCandidate::word(entry.name).of_kind(CompletionItemKind::Property).key(&path);
 
+    // Inside braces (`flow`), the value has to stay on the same line.
     item = item.snippet(if context.place.flow {
         format!("{}: {}", entry.name, inline_snippet(entry.shape))
     } else if path == ["services"] && !context.base_files.is_empty() {
@@ -140,6 +143,7 @@ fn key(context: &CompletionInputs, entry: &'static KeyDoc, required: bool) -> Co
     } else {
         format!("{}:{}", entry.name, block_snippet(entry))
     });
+    // The editor shows a key that Swarm ignores as deprecated.
     item.is_dead = entry.usage != Usage::Used;
 
     let since = (entry.since > 0).then(|| format!("since 3.{}", entry.since));
@@ -154,16 +158,17 @@ fn key(context: &CompletionInputs, entry: &'static KeyDoc, required: bool) -> Co
 
 /// Returns the snippet that follows a key's colon in block style.
 fn block_snippet(key: &KeyDoc) -> String {
+    // A key that Swarm ignores gets no template for its value.
     if key.usage != Usage::Used {
         return " $0".to_owned();
     }
 
-    match first(key.shape) {
+    match usual_form(key.shape) {
         Shape::Record(record) => match record.required.first() {
             Some(it) => format!("\n  {it}: $0"),
             None => "\n  $0".to_owned(),
         },
-        Shape::List { item, .. } => match first(item) {
+        Shape::List { item, .. } => match usual_form(item) {
             Shape::Record(_) => "\n  - $0".to_owned(),
             shape => format!("\n  - {}", inline_snippet(shape)),
         },
@@ -177,7 +182,7 @@ fn block_snippet(key: &KeyDoc) -> String {
 
 /// Returns the snippet for a value on the same line as its key.
 fn inline_snippet(shape: &'static Shape) -> String {
-    match first(shape) {
+    match usual_form(shape) {
         Shape::Enum(words) => format!("${{1|{}|}}", words.join(",")),
         Shape::Plain([Type::Bool]) => "${1|true,false|}".to_owned(),
         Shape::Record(_) | Shape::Map(_) => "{ $0 }".to_owned(),
@@ -186,8 +191,10 @@ fn inline_snippet(shape: &'static Shape) -> String {
     }
 }
 
-/// Returns the most commonly used alternative: a mapping before a list, and a list before a string.
-fn first(shape: &'static Shape) -> &'static Shape {
+/// Returns the form that users most commonly write, if the schema allows several: a mapping of free names before a
+/// list, then a mapping with fixed keys (`Record`), and a plain value last. If versions differ, it takes the newer
+/// form.
+fn usual_form(shape: &'static Shape) -> &'static Shape {
     match shape {
         Shape::OneOf(them) => {
             let rank = |shape: &&'static Shape| match shape {
@@ -196,6 +203,8 @@ fn first(shape: &'static Shape) -> &'static Shape {
                 Shape::Record(_) => 2,
                 _ => 3,
             };
+            // A service's `networks` are usually a list. Their mapping, which has settings as its values, is the long
+            // syntax, and so gets the rank of a `Record`.
             let is_networks = them
                 .iter()
                 .any(|it| matches!(it, Shape::Map(map) if !matches!(map.value, Shape::Plain(_))));
@@ -203,9 +212,9 @@ fn first(shape: &'static Shape) -> &'static Shape {
             let best = them.iter().min_by_key(|shape| {
                 if is_networks && matches!(shape, Shape::Map(_)) { 2 } else { rank(shape) }
             });
-            best.map_or(shape, first)
+            best.map_or(shape, usual_form)
         }
-        Shape::Changed { after, .. } => first(after),
+        Shape::Changed { after, .. } => usual_form(after),
         _ => shape,
     }
 }
@@ -222,7 +231,7 @@ pub(in crate::lsp) fn kind(shape: &'static Shape) -> String {
         Shape::Port(_) => "port",
         Shape::Enum(words) => return words.join(" or "),
         Shape::Size => "integer",
-        Shape::List { item, .. } => return format!("list of {}", plural(&kind(first(item)))),
+        Shape::List { item, .. } => return format!("list of {}", plural(&kind(usual_form(item)))),
         Shape::Map(_) | Shape::Record(_) => "mapping",
         Shape::OneOf(them) => {
             let mut words: Vec<String> = Vec::new();

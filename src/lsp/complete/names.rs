@@ -49,7 +49,7 @@ fn references(
     section: &str,
     item: impl Fn(&str) -> CompletionCandidate,
 ) -> Vec<CompletionCandidate> {
-    let declared = others(context, section).into_iter();
+    let declared = unlisted_names(context, section).into_iter();
     let mut found: Vec<_> =
         declared.map(|it| item(&it).detail(describe(context, section, &it))).collect();
 
@@ -129,6 +129,7 @@ fn outside_the_stack(context: &CompletionInputs, section: &str) -> Vec<(String, 
     let shared = shared_objects(context.other_stacks, section).into_iter();
     let shared = shared.map(|it| (it.to_owned(), "used by another stack; also declares it here"));
 
+    // Skip repeated names, and those that this stack has as a key or already shares with other stacks.
     let mut seen: BTreeSet<String> = trees::declared(context.trees, section).into_iter().collect();
     seen.extend(shared_objects(context.trees, section).into_iter().map(str::to_owned));
     in_swarm.chain(shared).filter(|(name, _)| seen.insert(name.clone())).collect()
@@ -179,21 +180,25 @@ fn in_base_files(context: &CompletionInputs, section: &str) -> Vec<String> {
     trees::declared(&bases.cloned().collect::<Vec<_>>(), section)
 }
 
-/// Returns the declared names that the current list does not have yet.
-fn others(context: &CompletionInputs, section: &str) -> Vec<String> {
+/// Returns the names that a top-level `section`, such as `networks`, declares, and that the list at the cursor does not
+/// have yet.
+fn unlisted_names(context: &CompletionInputs, section: &str) -> Vec<String> {
+    // The path starts with `services` and the service's name.
     let own = context.place.path.get(1);
     let mut found = trees::declared(context.trees, section);
-    let holder = context.written_path.split_last().map_or(&[][..], |(_, parents)| parents);
-    let listed = trees::at(context.root, holder).and_then(Node::as_list).unwrap_or_default();
+    let list_path = context.written_path.split_last().map_or(&[][..], |(_, parents)| parents);
+    let listed = trees::at(context.root, list_path).and_then(Node::as_list).unwrap_or_default();
     let typed = &context.place.typed;
 
     let is_used = |name: &String| {
+        // The item that is being typed does not count.
         let mut others = listed
             .iter()
             .filter(|it| it.span().end() < typed.start || it.span().start() > typed.end);
         others.any(|it| it.as_text() == Some(name))
     };
 
+    // A service cannot depend on itself.
     let is_own = |it: &String| section == "services" && Some(it) == own;
     found.retain(|it| !is_own(it) && !is_used(it));
     found
@@ -220,6 +225,7 @@ fn names_mapping(anchor: &Anchor, text: &str) -> bool {
 
 /// Offers anchors after a `*`. For a merge key, offers only anchors of mappings.
 pub(super) fn anchors(context: &CompletionInputs) -> Vec<CompletionCandidate> {
+    // The merge key is the last step of the path in `<<: *a`, and the one before the index in `<<: [*a, *b]`.
     let is_merge = context.place.path.iter().rev().take(2).any(|it| it == "<<");
     let is_begun = context.typed().starts_with('*') || (is_merge && context.typed().is_empty());
     if !is_begun {
@@ -228,6 +234,7 @@ pub(super) fn anchors(context: &CompletionInputs) -> Vec<CompletionCandidate> {
 
     let own = context.trees.iter().find(|it| it.path == context.document.path);
     let text = &context.document.text;
+    // An alias can only refer to an anchor above it.
     let fits = |anchor: &&Anchor| {
         anchor.span.end() <= context.place.typed.start && (!is_merge || names_mapping(anchor, text))
     };

@@ -18,12 +18,14 @@ const IN_USE: &str = "used in this repository";
 /// The values of each property of a node, such as `node.labels.disk`.
 type PropertyValues = BTreeMap<String, BTreeSet<String>>;
 
+/// Offers values for a service's `placement`: constraints, and the labels over which a preference can spread tasks.
 pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     if context.is_at(CONSTRAINT) {
         constraints(context, &operator(context.typed()))
     } else if context.is_at("services.*.deploy.placement.preferences.*.spread") {
         preferences(context)
     } else if context.is_at("services.*.deploy.placement.preferences.*") {
+        // The item has no `spread` key yet, so the completion brings it.
         let found = preferences(context).into_iter();
         found
             .map(|it| CompletionCandidate {
@@ -51,8 +53,9 @@ fn operator(typed: &str) -> String {
     format!("{before}{sign}{after}")
 }
 
-/// Returns the properties of nodes by which other services are placed. With an inventory it returns none, because a
-/// value that no node has would keep a service from running.
+/// Returns the labels and host names that the placement of other services uses, as in `node.labels.disk == ssd`.
+///
+/// With an inventory it returns none, because a value that no node has would keep a service from running.
 fn properties_in_use(context: &CompletionInputs) -> PropertyValues {
     let mut found = PropertyValues::new();
     if context.cluster.is_some_and(|it| !it.nodes.is_empty()) {
@@ -69,6 +72,7 @@ fn properties_in_use(context: &CompletionInputs) -> PropertyValues {
             found.entry(label.to_owned()).or_default();
         }
     }
+    // These are the names that each swarm chooses itself. `node.role` is offered anyway.
     found.retain(|key, _| is_label(key) || key == "node.hostname");
     found
 }
@@ -137,6 +141,8 @@ fn condition(cluster: Option<&Cluster>, key: &str, sign: &str, value: &str) -> C
     }
 }
 
+/// Offers the node labels over which `spread` can distribute tasks: those in the inventory, or else those that other
+/// services use, or else a placeholder.
 fn preferences(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let labels = labels(context.cluster, |it| &it.labels);
     let mut found: Vec<CompletionCandidate> = labels

@@ -22,17 +22,21 @@ pub(super) struct Insertion {
 }
 
 impl Insertion {
-    /// Adapts it to the text around `place` in `file`. Returns `None` if it cannot be written there.
+    /// Adapts this completion to the text around the cursor (`place`), so that `file` stays valid YAML: it decides how
+    /// much is replaced, and adds quotes and spaces. Returns `None` if the completion cannot be written there.
     pub(super) fn fit_into_yaml(mut self, file: &str, place: &CursorContext) -> Option<Self> {
+        // A rule id is in a comment, where YAML's syntax doesn't apply.
         if place.slot == ExpectedElement::Rule {
             return Some(self);
         }
         let before = &file[..place.typed.start];
         let is_key = self.kind == CompletionItemKind::Property;
+        // A key or a dash cannot have one value on its line and another below it.
         if !is_key && has_value_below(file, place) {
             return None;
         }
 
+        // Replace only the part of a value that the cursor is in.
         if self.kind == CompletionItemKind::Variable && self.text.contains("${") {
             self.replace_variable_name(file, place);
         } else if !is_key {
@@ -43,6 +47,7 @@ impl Insertion {
             Some(quote) if place.quoted && QUOTES.contains(&quote) => {
                 self.close_quote(file, quote)?;
             }
+            // The word starts further inside a quoted string, whose quotes are left as they are.
             _ if place.quoted => {}
             last => {
                 if self.needs_quotes(place) {
@@ -79,8 +84,9 @@ impl Insertion {
         self.end = place.typed.end + if is_name { letters.len() } else { 0 };
     }
 
-    /// Replaces the field at the cursor, and leaves the later ones to the file. In `da:/files`, `data:/data` becomes
-    /// `data`.
+    /// Limits the completion to the field at the cursor, in a value whose fields are separated by `:`, `=` or `@`.
+    ///
+    /// With the cursor after `da` in `da:/files`, the completion `data:/data` is cut to `data`, which keeps `:/files`.
     fn replace_field(&mut self, file: &str, place: &CursorContext) {
         let rest = rest_of_line(file, self.end);
         // A directory, or the start of a label, only replaces one step of its path.
@@ -92,12 +98,15 @@ impl Insertion {
         let separator = rest[length..].chars().next().filter(|it| is_separator(*it));
         self.end += length;
 
+        // If no further field follows in the file, the whole completion is inserted.
         let Some(separator) = separator else { return };
         let earlier = file[place.typed.start..self.end].matches(separator).count();
+        // The colon in a placeholder such as `${1:name}` separates no fields.
         let is_in_placeholder =
             |at: usize| self.text[..at].rfind("${") > self.text[..at].rfind('}');
         let offsets = self.text.match_indices(separator).map(|(at, _)| at);
         let mut offsets = offsets.filter(|it| !is_in_placeholder(*it));
+        // Keep as many fields as the replaced text has. A step of a path only loses its final `/` or `.`.
         let cut = if SEPARATORS.contains(&separator) {
             offsets.nth(earlier)
         } else {
@@ -110,15 +119,18 @@ impl Insertion {
     fn close_quote(&mut self, file: &str, quote: char) -> Option<()> {
         let rest = rest_of_line(file, self.end);
         if self.kind == CompletionItemKind::Property {
+            // For a key, the quote goes before the colon, and replaces a closing quote that is already there.
             self.text.insert(self.text.find(':')?, quote);
             self.end += usize::from(rest.starts_with(quote));
             return Some(());
         }
+        // In quotes, a list such as `["CMD", ""]` would become a string.
         if self.kind == CompletionItemKind::EnumMember && self.text.starts_with('[') {
             return None;
         }
 
-        // After a directory or `NAME=`, the user goes on typing inside the quotes.
+        // Add no quote if the line has one further on, or if the value goes on, as after a directory, `NAME=` or
+        // `${NAME`.
         if !rest.contains(quote)
             && !self.text.ends_with(['/', '=', ':'])
             && !self.has_open_variable()
@@ -160,7 +172,8 @@ impl Insertion {
         }
     }
 
-    /// Whether the cursor's line is valid, but not with this text, as when its value follows the cursor.
+    /// Whether this completion would turn the cursor's line from valid into invalid YAML, because of the text after it.
+    /// For example, `["NONE"]` cannot be inserted before the existing value in `test: curl localhost`.
     fn conflicts_with_rest(&self, file: &str, place: &CursorContext) -> bool {
         let before = start_of_line(file, place.typed.start);
         let rest = rest_of_line(file, self.end);
@@ -206,6 +219,7 @@ pub(super) fn scalar_end(file: &str, place: &CursorContext, offset: usize) -> us
 
 /// Whether the cursor is after a key or a dash whose value is on the following lines.
 fn has_value_below(file: &str, place: &CursorContext) -> bool {
+    // Indentation means nothing inside brackets, and a typed word is already the value on this line.
     if place.flow || !place.typed.is_empty() {
         return false;
     }

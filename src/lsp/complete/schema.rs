@@ -146,7 +146,7 @@ fn in_line(value: &Value) -> String {
     }
 }
 
-/// Offers table names after an opening bracket.
+/// Offers table names after an opening bracket in the settings file, with the brackets that the line still lacks.
 fn headers(root: &Value, text: &str, place: &CursorContext) -> Vec<CompletionCandidate> {
     let before = text.get(..place.typed.start).unwrap_or_default();
     let open = before.len() - before.trim_end_matches('[').len();
@@ -156,6 +156,7 @@ fn headers(root: &Value, text: &str, place: &CursorContext) -> Vec<CompletionCan
     let properties = root["properties"].as_object().into_iter().flatten();
     let header = |(name, value): (&String, &Value)| {
         let value = schema::alternatives(root, value).into_iter().next()?;
+        // In TOML, a list of tables has two brackets, as in `[[stacks]]`, and a table has one, as in `[rules]`.
         let depth = match value.get("items") {
             Some(items) if schema::accepts(items, "object") => 2,
             None if schema::accepts(value, "object") => 1,

@@ -39,7 +39,7 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     }
 }
 
-/// Returns the values that fit at an offset in a label or an option, and the bytes that they replace.
+/// Returns the completions at an offset in the value of a Traefik label or option, and the bytes that they replace.
 pub(super) fn values(
     server: &Server,
     path: &Path,
@@ -52,6 +52,7 @@ pub(super) fn values(
         let item = CompletionCandidate::word(&name)
             .of_kind(CompletionItemKind::Value)
             .detail(format!("Traefik {noun}"));
+        // `values` is the number of arguments of a matcher such as `Host`. They are added unless a `(` already follows.
         match values {
             0 => item,
             _ if text[setting.word.end..].starts_with('(') => item,
@@ -69,9 +70,11 @@ pub(super) fn keys(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     if is_label { labels(context, ": ") } else { Vec::new() }
 }
 
-/// Returns the common Traefik labels, and all others too once the user has started typing.
+/// Returns the common Traefik labels, and all others too once the user has started typing. `sign` separates a label
+/// from its value: `=` in a list, and `: ` in a mapping.
 fn labels(context: &CompletionInputs, sign: &str) -> Vec<CompletionCandidate> {
     let typed = context.typed();
+    // The cursor is past the name, in the label's value.
     if typed.contains('=') {
         return Vec::new();
     }
@@ -81,6 +84,7 @@ fn labels(context: &CompletionInputs, sign: &str) -> Vec<CompletionCandidate> {
         USUAL.iter().any(|(pattern, _)| label(pattern, "").label == item.label)
     };
 
+    // Suggest the network, entry point or resolver that other services use, instead of an example.
     let used = context.used_in_services(&["deploy", "labels"]);
     let usual = |&(pattern, example): &(&str, &str)| match name_in_use(pattern, &used) {
         Some(name) => label(pattern, &format!("${{1:{name}}}")),
@@ -133,22 +137,25 @@ fn label_item(
     item.of_kind(kind).detail(detail)
 }
 
+/// Offers options such as `--entrypoints.web.address=` in the `command` of a service that runs Traefik.
 fn options(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let typed = context.typed();
     let is_traefik = |name: &str| {
         image::has_role(name, Role::Traefik)
             || image::image_repository_name(name).ends_with("/traefik")
     };
-    let is_begun = typed.is_empty() || (typed.starts_with('-') && !typed.contains(['=', ' ']));
-    if !context.image().is_some_and(is_traefik) || !is_begun {
+    let is_in_option_name =
+        typed.is_empty() || (typed.starts_with('-') && !typed.contains(['=', ' ']));
+    if !context.image().is_some_and(is_traefik) || !is_in_option_name {
         return Vec::new();
     }
 
     let all: Vec<String> = image::traefik_options().collect();
     let option = |pattern: &String| {
         let section = format!("{pattern}.");
-        // A whole section is turned on by its name.
+        // An option that has others below it, such as `--ping`, turns that section on and needs no value.
         let sign = if all.iter().any(|it| it.starts_with(&section)) { "" } else { "=" };
+        // A `*` in the pattern is a name that the user chooses. `le`, for Let's Encrypt, is usual for a resolver.
         let usual = if pattern.starts_with("entrypoints") { "web" } else { "le" };
         let name = named(&format!("--{pattern}"), typed, usual);
         let item = CompletionCandidate::word(&name).of_kind(CompletionItemKind::Value);

@@ -22,12 +22,9 @@ const ENVIRONMENT: &str = "services.*.environment";
 
 /// Offers variable names after `$` or `${`. Returns `None` if the cursor is not in a variable.
 pub(super) fn open(context: &CompletionInputs) -> Option<Vec<CompletionCandidate>> {
-    if context.place.slot == ExpectedElement::Key && !context.typed().contains('$') {
-        return None;
-    }
-
     let typed = context.typed();
     let dollar = typed.rfind('$')?;
+    // `$$` is a literal dollar sign.
     let is_escaped = typed[..dollar].chars().rev().take_while(|it| *it == '$').count() % 2 == 1;
     let name = typed[dollar + 1..].trim_start_matches('{');
     let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
@@ -72,6 +69,7 @@ fn used(node: &Node, found: &mut BTreeSet<String>) {
                 let uses = interpolation::substitute(text, &|_| None).uses;
                 found.extend(uses.into_iter().map(|it| it.written).filter(|it| !it.is_empty()));
             }
+            // A collection with `via` comes from an alias, and is visited at its anchor instead.
             Value::List(items) if node.place.via.is_none() => open.extend(items),
             Value::Map(map) if node.place.via.is_none() => {
                 open.extend(map.entries.iter().map(|it| &it.node));
@@ -118,14 +116,16 @@ fn detail(context: &CompletionInputs, path: Option<&String>) -> String {
     }
 }
 
-/// Returns the variables of the service's image. Those that name a file come first, with a
-/// suggested path.
+/// Returns the variables that the service's image reads. Those that name a file, such as `POSTGRES_PASSWORD_FILE`, come
+/// first, with the path of a matching secret of the service as the suggested value.
 fn image_variables(context: &CompletionInputs) -> Vec<(String, Option<String>)> {
     let Some(image) = context.image() else { return Vec::new() };
+    // Each pair has a plain variable and its `_FILE` variant.
     let known = image::file_variables(image);
     let others = image::variables(image).filter(|it| known.iter().all(|(name, _)| name != it));
     let others = others.map(|it| (it.to_owned(), None));
 
+    // The first two steps of the path are `services` and the service's name.
     let service = context.place.path.get(..2).and_then(|it| trees::at(context.root, it));
     let secrets = service.and_then(|it| it.get("secrets")).and_then(Node::as_list);
     let secrets: Vec<&str> = secrets.into_iter().flatten().filter_map(Node::as_text).collect();
