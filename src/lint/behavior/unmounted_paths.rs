@@ -52,8 +52,10 @@ pub(crate) struct UnmountedPath<'a> {
 }
 
 impl<'a> UnmountedPath<'a> {
+    /// Returns the variables and options of a service whose path was on a mount before an `update`, and is on none
+    /// after it. For example, `DATA_DIR=/data` stays while its volume moves to `/srv/data`.
     pub(crate) fn all(update: ServiceUpdate<'a>, stack: &Stack) -> Vec<Self> {
-        // Another image may contain the files.
+        // An unchanged service loses no mount, and another image may contain the files itself.
         if !update.is_edited() || update.replaces_image() {
             return Vec::new();
         }
@@ -62,10 +64,11 @@ impl<'a> UnmountedPath<'a> {
         let after = path_settings(ProgramSetting::all(service));
         let mounts = ContainerMounts::of(service, stack).all;
         let is_unmounted = |setting: &&ProgramSetting| {
-            !may_exist(service, &setting.value)
-                && !mounts.iter().any(|it| path_contains(&setting.value, &it.target))
-                && needs_mount(setting, service)
-                && !is_shared(setting, stack)
+            // A mount below the path counts too, such as `/data/db` for `DATA_DIR=/data`.
+            let may_be_mounted = may_exist(service, &setting.value)
+                || mounts.iter().any(|it| path_contains(&setting.value, &it.target));
+            // A variable from an env file that several services share may be meant for another of them.
+            !may_be_mounted && needs_mount(setting, service) && !is_shared(setting, stack)
         };
         let unmounted: Vec<_> = after.iter().filter(is_unmounted).collect();
         if unmounted.is_empty() {
@@ -95,8 +98,11 @@ fn path_settings(mut settings: Vec<ProgramSetting>) -> Vec<ProgramSetting> {
     settings
 }
 
+/// Whether the path in a `setting` needs a mount to work. Logs, caches and temporary files don't, and neither do system
+/// directories such as `/proc`. Secrets have rules of their own.
 fn needs_mount(setting: &ProgramSetting, service: &Service) -> bool {
     let words = name_words(&setting.name);
+    // Whether the setting's name has one of these words. An ending such as that of `TMPDIR` is ignored.
     let has_word = |among: &[&str]| {
         let stem = |word: &String| {
             PLACE_ENDINGS.iter().find_map(|it| word.strip_suffix(it)).unwrap_or(word).to_owned()

@@ -56,29 +56,34 @@ impl DisabledRoutes {
         }
     }
 
-    /// Returns the faults that disable a route of this table, or of an earlier one. If its labels `are_edited`, that
-    /// explains a loss better than a setting of the proxy does.
+    /// Returns the faults in this table that can explain why a `route` is not served. The route may come from the table
+    /// before a change.
+    ///
+    /// `are_edited` says that the change edits the labels behind the route. That explains a loss better than a setting
+    /// of the proxy does, so the faults of such settings are left out.
     pub(super) fn faults_of(&self, route: &Route, are_edited: bool) -> BTreeSet<RouteFault> {
         let router = DisabledScope::Router(route.owner.clone(), route.router.clone());
-        let mut extents = vec![DisabledScope::Address(route.address.clone())];
+        let mut scopes = vec![DisabledScope::Address(route.address.clone())];
+        // Every router of the table has an entry. If this one is gone, as after a rename, use the faults of the service
+        // that had its labels, the `owner`.
         if self.0.contains_key(&router) {
-            extents.push(router);
+            scopes.push(router);
         } else {
-            extents.extend(route.owner.clone().map(DisabledScope::FormerRouters));
+            scopes.extend(route.owner.clone().map(DisabledScope::FormerRouters));
         }
 
         if let Some(proxy) = &route.proxy {
-            extents.push(DisabledScope::Proxy(proxy.clone()));
-            extents.push(if route.owner.is_some() {
+            scopes.push(DisabledScope::Proxy(proxy.clone()));
+            scopes.push(if route.owner.is_some() {
                 DisabledScope::Labels
             } else {
                 DisabledScope::Files(proxy.clone())
             });
             if !are_edited {
-                extents.push(DisabledScope::Settings(proxy.clone()));
+                scopes.push(DisabledScope::Settings(proxy.clone()));
             }
         }
 
-        extents.iter().filter_map(|it| self.0.get(it)).flatten().cloned().collect()
+        scopes.iter().filter_map(|it| self.0.get(it)).flatten().cloned().collect()
     }
 }

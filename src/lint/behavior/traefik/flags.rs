@@ -70,7 +70,7 @@ impl RawOptions {
         own
     }
 
-    /// Reads the arguments that Traefik gets.
+    /// Reads the arguments of Traefik's command, such as `--api.insecure=true`, into the tree of options.
     fn read_flags<'w>(&mut self, words: impl Iterator<Item = &'w Text>) {
         let locate = |word: &Text| TraefikLocation {
             place: word.place,
@@ -85,6 +85,7 @@ impl RawOptions {
             let fault =
                 TraefikFault::new(FaultTopic::Option, FaultEffect::DoesNotStart, at, message);
             self.faults.push(fault.help("start it with `--`").in_known_part());
+            // The other words stay unread, so don't report the options that they set as missing.
             self.is_open = true;
             return;
         }
@@ -151,7 +152,10 @@ impl RawOptions {
         0
     }
 
-    /// Like [`Self::read_flag`], for a word that is no flag. Traefik ignores all that follow it.
+    /// Handles a `word` of Traefik's command that has no dashes, such as `api.insecure=true`. Traefik ignores it and
+    /// the words `after` it, which is a fault if that loses an option.
+    ///
+    /// Returns how many of the later words are to be skipped.
     fn read_stray_word(
         &mut self,
         word: &str,
@@ -178,6 +182,8 @@ impl RawOptions {
         after.len()
     }
 
+    /// Stores the `value` of the option `name`, such as `log.level`, with the locations of both. A repeated option
+    /// replaces its earlier value, unless it is a list, which grows.
     fn set(
         &mut self,
         name: &str,
@@ -189,7 +195,7 @@ impl RawOptions {
         let path = if self.tree.has(name) { name.to_ascii_lowercase() } else { name.to_owned() };
         let node = self.tree.insert(&path, name_at);
         node.value = match node.written() {
-            // A shell replaces variables and commands.
+            // A wrapper such as `sh -c` replaces variables and commands. `${…}` marks the value as unknown.
             _ if self.is_wrapped && value.contains(['$', '`']) => TraefikValue::of("${…}"),
             earlier
                 if !earlier.is_empty()
@@ -204,8 +210,10 @@ impl RawOptions {
         node.value_at = value_at.clone();
     }
 
-    /// Reads the variables whose names start with that of a section, such as `TRAEFIK_API_INSECURE`.
+    /// Reads the options that a service gives Traefik in environment variables, such as `TRAEFIK_API_INSECURE`. A
+    /// variable counts only if its name goes on with a section of the options, here `API`.
     pub(super) fn of_variables(service: &Service) -> Self {
+        // There may be more options if a variable is not read, or has a name such as `TRAEFIK_${OPTION}`.
         let is_open = has_unknown_variable(service)
             || service.environment.len() > MAX_SETTINGS
             || service.environment.iter().any(|it| could_start_with(&it.name, "TRAEFIK_"));
@@ -213,6 +221,7 @@ impl RawOptions {
 
         for variable in service.environment.iter().take(MAX_SETTINGS) {
             let Some(name) = variable.name.strip_prefix("TRAEFIK_") else { continue };
+            // Traefik takes `configFile` only from its command.
             let is_section =
                 |it: &&str| *it != "configfile" && name.starts_with(&it.to_ascii_uppercase());
 
@@ -222,7 +231,8 @@ impl RawOptions {
                 let name_at = TraefikLocation::at(variable.name.place);
                 written.set(&option_path(name), &name_at, value, &TraefikLocation::at(value.place));
             } else {
-                // Whether Traefik reads a name in mixed case, or one that the shell may set, is not known.
+                // The name is in mixed case, or the variable has no value and takes one from the shell. If it names a
+                // section, it may still set an option.
                 let first = name.split('_').next().unwrap_or(name);
                 written.is_open |= TraefikKey::options().child(first).is_some();
             }

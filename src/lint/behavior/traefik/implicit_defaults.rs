@@ -16,13 +16,14 @@ use crate::behavior::traefik::labels::{
 use crate::behavior::traefik::select::ProviderSelection;
 use crate::behavior::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
 
-/// Returns the fault of a service that Traefik drops for lack of a port.
+/// Returns the fault of a Swarm service that Traefik drops because no label sets its port. `entry` has its labels.
 pub(super) fn check_ports(
     entry: &ProviderEntry,
     version: ReleaseRange,
     stack: &Stack,
 ) -> Option<TraefikFault> {
     let labels = &entry.labels;
+    // A label with an unknown name (`is_open`) or a misspelled one may be meant to set the port.
     if labels.is_open || labels.has_wrong_key {
         return None;
     }
@@ -165,10 +166,15 @@ fn port_help(
     })
 }
 
-/// Returns the fault of containers that define one router, each with a Traefik service of its own name.
+/// Returns the fault of a replicated service whose container labels define a router, but no Traefik service.
+///
+/// Traefik then creates a service for each container, under the name of that container. The replicas therefore define
+/// the same router with different services, and Traefik discards it.
 pub(super) fn check_replicas(entry: &ProviderEntry, stack: &Stack) -> Option<TraefikFault> {
     let labels = &entry.labels;
     let service = stack.service(&entry.service)?;
+    // Traefik sees only the containers of its own node, so two replicas must be able to run there, with labels that it
+    // reads.
     if known_replica_count(service)? < 2 || may_have_one_per_node(service) || !entry.is_active() {
         return None;
     }

@@ -199,9 +199,12 @@ fn may_read(view: &ProxyView, service: &str) -> bool {
     view.entry(service).is_some_and(|entry| entry.selection.may_be_read())
 }
 
-/// Leaves one fault to report for a missing entry point, and one for a block of labels that was copied from another
-/// stack.
+/// Sets `is_repeat` on each fault that has the same cause as an earlier one, so that the cause is reported once.
+///
+/// Examples are many routers that name one missing entry point, and the conflicts of a service whose labels were copied
+/// from another stack.
 fn with_repeats_marked(mut faults: Vec<TraefikFault>) -> Vec<TraefikFault> {
+    // Put the faults that certainly disable routers first, so that one of those is reported.
     faults.sort_by_key(|it| !it.is_outage());
 
     let mut entry_points = FxHashSet::default();

@@ -167,7 +167,8 @@ impl TraefikLabels {
         Self::read(&of_spec(labels), ReleaseRange::default())
     }
 
-    /// Decodes the labels of a service of another stack, once for all its neighbors.
+    /// Decodes the labels of a service of another stack. The result is cached by the service's position in the run,
+    /// `other.order`, because many stacks can ask for it.
     pub(super) fn of_neighbor(
         other: IndexedService,
         version: ReleaseRange,
@@ -178,7 +179,8 @@ impl TraefikLabels {
         let written = written(&other.service.service);
         let read = || Arc::new(Self::read(written, version));
         match neighbors.labels() {
-            // The copy of a stack has the same positions, but no labels.
+            // A copy of a stack that is deployed with other variables has the same positions as the original, but no
+            // labels. The two must not share a cache entry.
             Some(shared) if !written.is_empty() => {
                 let known = shared.get_or_init(ByService::default);
                 let mut known = known.lock().unwrap_or_else(PoisonError::into_inner);
@@ -188,7 +190,9 @@ impl TraefikLabels {
         }
     }
 
+    /// Decodes the `labels` of one service as this `version` of Traefik does, and collects their faults.
     pub fn read(labels: &[Named<Text>], version: ReleaseRange) -> Self {
+        // Labels beyond the limit are not read, so they may set any key.
         let mut own = Self { is_open: labels.len() > MAX_SETTINGS, ..Self::default() };
         labels.iter().take(MAX_SETTINGS).for_each(|it| own.add(it, version));
         if !own.tree.children.is_empty() {
@@ -198,6 +202,8 @@ impl TraefikLabels {
         }
 
         own.check_ignored();
+        // Record whether a label is misspelled, so that the key it was meant to set is not also reported as missing.
+        // This comes before the check for labels of version 1, which are no misspellings.
         own.has_wrong_key = own
             .faults
             .iter()
@@ -240,7 +246,8 @@ impl TraefikLabels {
         }
     }
 
-    /// Finds the labels that Traefik ignores although they are meant for it.
+    /// Reports the labels that Traefik ignores although they are meant for it: `traefik.tls.options` and
+    /// `traefik.tls.certificates`, which only work in files, and slips such as `traefik.routers` without `http`.
     fn check_ignored(&mut self) {
         for node in &self.ignored.children {
             if node.is("tls") {
@@ -261,7 +268,7 @@ impl TraefikLabels {
         }
     }
 
-    /// Finds labels that only Traefik 1 reads.
+    /// Reports the first label that only Traefik 1 reads, such as `traefik.port`, if the major version is known.
     fn check_version_1(&mut self, version: ReleaseRange) {
         let old =
             self.ignored.children.iter().find(|node| OF_VERSION_1.iter().any(|it| node.is(it)));
@@ -269,6 +276,7 @@ impl TraefikLabels {
             let message = format!("Traefik {major} ignores labels of version 1");
             let fault =
                 TraefikFault::new(FaultTopic::Label, FaultEffect::Other(""), &old.name_at, message);
+            // The old labels can simply go if there is a router, unless `traefik.frontend` has a route to carry over.
             let has_new_routes = self.router().is_some() && !self.ignored.has("frontend");
             self.faults.push(fault.help(if has_new_routes {
                 "remove them, because the service also has labels for this version of Traefik"
@@ -332,6 +340,9 @@ impl TraefikLabels {
         self.tree.children.iter().chain(&self.ignored.children).next().map(|it| it.name_at.place)
     }
 
+    /// Returns the router, middleware or Traefik service at `index` in a `section` of the labels.
+    ///
+    /// The result `is_open` if a label with an unknown or misspelled name may be meant to give it more keys.
     pub(super) fn object(
         &self,
         protocol: TraefikProtocol,
@@ -340,7 +351,8 @@ impl TraefikLabels {
     ) -> TraefikObject<'_> {
         let all = section.nodes(protocol, &self.tree);
         let node = &all[index];
-        // Names that differ only around the same variables differ for all of their values.
+        // `routers.${NAME}.tls` may belong to the router `web`. Two names that both have variables, such as
+        // `${APP}-http` and `${APP}-https`, are taken to differ.
         let may_be_same = |it: &TraefikNode| {
             has_unknown_part(&it.name) != has_unknown_part(&node.name)
                 && may_be_equal(&it.name, &node.name)

@@ -15,7 +15,9 @@ use crate::behavior::traefik::{
     ProxyView, TraefikDefinition, TraefikNode, TraefikProxy, labels, tables,
 };
 
-/// Adds the routes of each Traefik in the `stacks`, which come with their names. `specs` are all services of the swarm.
+/// Records in `links` which services each Traefik reads, and which services each of its routes needs.
+///
+/// `stacks` has the name of each stack with the cache that holds its proxies. `specs` are all services of the swarm.
 pub(crate) fn add<'a>(
     stacks: impl Iterator<Item = (&'a str, &'a DerivedCache)>,
     specs: &[&ServiceSpec],
@@ -37,6 +39,7 @@ pub(crate) fn add<'a>(
     let services: Vec<_> = services.collect();
 
     for (name, proxy) in proxies {
+        // A proxy that reads no labels of services has only the routes of its files.
         let members = if proxy.may_read_services() { &services[..] } else { &[] };
         let visible =
             VisibleProxy { proxy: Arc::clone(proxy), stack: None, is_certainly_in_swarm: true };
@@ -65,7 +68,7 @@ fn proxies_by_name<'a>(
     proxies
 }
 
-/// Returns the links of each router of the `proxy` with this view.
+/// Returns the services and hosts that each router in the `view` needs. `proxy` is the name of Traefik's service.
 fn routes(view: &ProxyView, proxy: &str) -> Vec<RouteLinks> {
     let mut routes: Vec<_> = view.routers().map(|it| route(view, it, proxy)).collect();
 
@@ -77,6 +80,7 @@ fn routes(view: &ProxyView, proxy: &str) -> Vec<RouteLinks> {
         }
     }
     for login in routes.iter_mut().flat_map(|it| &mut it.logins) {
+        // Replace the host with the service behind it, unless its routes lead to several.
         if let Some([first, others @ ..]) = behind_host.get(login).map(Vec::as_slice)
             && others.iter().all(|it| it == first)
         {
@@ -86,6 +90,8 @@ fn routes(view: &ProxyView, proxy: &str) -> Vec<RouteLinks> {
     routes
 }
 
+/// Returns what one `router` of the Traefik called `proxy` needs: the backends that get its requests, and the hosts
+/// that its `forwardAuth` middlewares ask for approval.
 fn route(view: &ProxyView, router: TraefikDefinition, proxy: &str) -> RouteLinks {
     let host = |node: &TraefikNode| only_host(node.written()).map(str::to_owned);
     let parts = view.parts(router);
@@ -94,6 +100,8 @@ fn route(view: &ProxyView, router: TraefikDefinition, proxy: &str) -> RouteLinks
     for TraefikDefinition { object, entry } in
         parts.known.iter().filter(|it| it.object.node.has("loadbalancer"))
     {
+        // A load balancer in labels leads to the Swarm service that has them. One in a file lists its servers, each
+        // with a `url` for HTTP, or an `address` for TCP and UDP.
         backends.extend(entry.map(|it| it.service.clone()));
         let servers = object.node.below("loadbalancer.servers").iter();
         backends.extend(

@@ -73,9 +73,11 @@ pub fn syntax(router: Option<TraefikObject>, proxy: Option<&TraefikProxy>) -> Op
 }
 
 impl RequestPattern {
-    /// Returns the requests that match both, if there are any.
+    /// Combines two patterns that a rule joins with `&&`. Returns `None` if no request can match both, because they ask
+    /// for different hosts.
     fn and(&self, other: &Self) -> Option<Self> {
         let hosts = self.host.as_ref().zip(other.host.as_ref());
+        // A host with a variable or a wildcard may still match the other one.
         if hosts.is_some_and(|(one, other)| {
             !one.eq_ignore_ascii_case(other)
                 && ![one, other].iter().any(|it| it.contains(['$', '*']))
@@ -87,6 +89,7 @@ impl RequestPattern {
             host: self.host.clone().or_else(|| other.host.clone()),
             host_pattern: self.host_pattern.clone().or_else(|| other.host_pattern.clone()),
             path: self.path.clone().or_else(|| other.path.clone()),
+            // Only one path is kept, so a second one counts as a further condition.
             has_condition: self.has_condition
                 || other.has_condition
                 || (self.path.is_some() && other.path.is_some()),
@@ -94,15 +97,21 @@ impl RequestPattern {
         })
     }
 
-    /// Returns the alternatives of an expression, except those with a matcher and a value that `misses` accepts.
-    fn of(expression: &RuleExpression, misses: &dyn Fn(&str, &str) -> bool) -> Vec<Self> {
-        let of = |it: &RuleExpression| Self::of(it, misses);
+    /// Returns a pattern for each alternative of a Traefik rule, such as two for ``Host(`a.com`) || Host(`b.com`)``.
+    ///
+    /// `misses` takes the name of a matcher and one value, and says whether no request can match it. The alternatives
+    /// that need such a value are left out.
+    fn alternatives(expression: &RuleExpression, misses: &dyn Fn(&str, &str) -> bool) -> Vec<Self> {
+        let expand = |it: &RuleExpression| Self::alternatives(it, misses);
         match expression {
+            // A pattern can't express a negation, so it only records that there is a condition.
             RuleExpression::Not(_) => vec![Self { has_condition: true, ..Self::default() }],
-            RuleExpression::Any(any) => any.iter().flat_map(of).take(MAX_ALTERNATIVES).collect(),
+            RuleExpression::Any(any) => {
+                any.iter().flat_map(expand).take(MAX_ALTERNATIVES).collect()
+            }
             RuleExpression::All(all) => all
                 .iter()
-                .map(of)
+                .map(expand)
                 .reduce(|ones, others| Self::both(&ones, &others))
                 .unwrap_or_default(),
             RuleExpression::Call(MatcherCall { name, values }) => {
@@ -119,21 +128,23 @@ impl RequestPattern {
         pairs.take(MAX_ALTERNATIVES).collect()
     }
 
-    /// Returns the requests that one value of a matcher selects. Its `name` is in lowercase.
+    /// Returns the pattern for one value of a matcher, such as ``PathPrefix(`/api`)``. Its `name` is in lowercase.
     fn of_matcher(name: &str, value: &str) -> Self {
-        let all = Self::default();
-        let some = Self { has_condition: true, ..Self::default() };
+        let unconditional = Self::default();
+        // `has_condition` marks a matcher that asks for more than a plain host or the start of a path.
+        let conditional = Self { has_condition: true, ..Self::default() };
         match (name, value) {
-            ("hostsni", "*") | ("pathprefix", "/") => all,
+            ("hostsni", "*") | ("pathprefix", "/") => unconditional,
             ("host" | "hostheader" | "hostsni", host) => {
-                Self { host: Some(host.to_owned()), ..all }
+                Self { host: Some(host.to_owned()), ..unconditional }
             }
             ("hostregexp" | "hostsniregexp", pattern) => {
-                Self { host_pattern: Some(pattern.to_owned()), ..some }
+                Self { host_pattern: Some(pattern.to_owned()), ..conditional }
             }
-            ("pathprefix", path) => Self { path: Some(path.to_owned()), ..all },
-            ("path", path) if path != "/" => Self { path: Some(path.to_owned()), ..some },
-            _ => Self { has_client_filter: name == "clientip", ..some },
+            ("pathprefix", path) => Self { path: Some(path.to_owned()), ..unconditional },
+            // The path `/` is left out here as for `PathPrefix`, so that the route's address is just its host.
+            ("path", path) if path != "/" => Self { path: Some(path.to_owned()), ..conditional },
+            _ => Self { has_client_filter: name == "clientip", ..conditional },
         }
     }
 }
@@ -142,7 +153,7 @@ impl TraefikObject<'_> {
     /// Returns the alternatives of a router's rule. Empty if it has none that can be parsed.
     pub fn requests(self) -> Vec<RequestPattern> {
         let rule = self.node.child("rule").and_then(|it| parse(it.written()).ok());
-        rule.map_or_default(|it| RequestPattern::of(&it, &|_, _| false))
+        rule.map_or_default(|it| RequestPattern::alternatives(&it, &|_, _| false))
     }
 
     /// Like [`Self::requests`], without the alternatives that no request to `proxy` matches.
@@ -155,7 +166,7 @@ impl TraefikObject<'_> {
                 .check_matcher(&MatcherCall { name, values: vec![value.to_owned()] })
                 .is_some_and(|it| it.effect == NO_MATCH)
         };
-        parse(rule.written()).map_or_default(|it| RequestPattern::of(&it, &misses))
+        parse(rule.written()).map_or_default(|it| RequestPattern::alternatives(&it, &misses))
     }
 }
 

@@ -51,15 +51,18 @@ fn has_same_value(one: &TraefikNode, other: &TraefikNode) -> bool {
     }
 }
 
-/// Returns the path of a key in which two definitions differ after decoding.
+/// Compares two definitions of the same router, middleware or Traefik service, and returns the path of a key in which
+/// they certainly differ, such as `rule`. Traefik discards both if there is one.
 fn difference(one: TraefikDefinition, other: TraefikDefinition) -> Option<String> {
     let is_router = one.object.section == TraefikSection::Routers;
     let [own, others] =
         [one.object.node, other.object.node].map(|it| BTreeMap::from_iter(it.paths()));
     let differs = |path: &&String| match (own.get(*path), others.get(*path)) {
-        // The servers of both are joined.
+        // Traefik joins the servers of both. The service of a router is compared below.
         _ if path.starts_with("loadbalancer.server.") || (is_router && *path == "service") => false,
         (Some(one), Some(other)) => !has_same_value(one, other),
+        // A key on one side only is no difference if it may have its default, or if a variable hides its value or its
+        // name.
         (Some(only), None) | (None, Some(only)) => {
             !may_be_default(only) && !only.is_unknown() && !has_unknown_part(path)
         }
@@ -69,7 +72,7 @@ fn difference(one: TraefikDefinition, other: TraefikDefinition) -> Option<String
         return Some(path.clone());
     }
 
-    // A router can get its service without naming it.
+    // A router that names no service gets the only one that its labels define.
     let own = service_of(one.object, one.entry.map(|it| &*it.labels))?;
     let others = service_of(other.object, other.entry.map(|it| &*it.labels))?;
     let differs = is_router && own != others && !has_unknown_part(own) && !has_unknown_part(others);
@@ -83,9 +86,12 @@ fn may_be_default(node: &TraefikNode) -> bool {
     })
 }
 
-/// Whether two services that share a Traefik service are different programs. Versions of one program have the same
-/// routers, or only one of them has any.
-fn is_mix(one: &ProviderEntry, other: &ProviderEntry, name: &str) -> bool {
+/// Whether two Swarm services that both define the Traefik service `name` run different programs, so that balancing
+/// requests between them is a mistake.
+///
+/// Two versions of one program can share it on purpose. They are in the same stack, and either share a router, or at
+/// most one of them has routers.
+fn are_different_programs(one: &ProviderEntry, other: &ProviderEntry, name: &str) -> bool {
     let routers = |entry: &'_ ProviderEntry| {
         entry
             .labels
@@ -97,10 +103,11 @@ fn is_mix(one: &ProviderEntry, other: &ProviderEntry, name: &str) -> bool {
     let others = routers(other);
     let are_versions =
         own.is_empty() || others.is_empty() || own.iter().any(|it| others.contains(it));
-    let defines_service = [one, other]
+    // Ignore a Traefik service that doesn't lead to the tasks, such as one that exists only because a port is required.
+    let leads_to_tasks = [one, other]
         .iter()
         .any(|entry| entry.labels.balancers().any(|balancer| balancer.name() == name));
-    defines_service && (one.stack != other.stack || !are_versions)
+    leads_to_tasks && (one.stack != other.stack || !are_versions)
 }
 
 /// Returns the conflict of the router, middleware or service `own` with another definition of the same name.
@@ -168,7 +175,7 @@ pub(super) fn check(
 /// service whose labels have `own`.
 ///
 /// If they differ in a key, Traefik discards both. Equal definitions of a Traefik service are merged, which is a
-/// mistake only if the two Swarm services run different applications (`is_mix`).
+/// mistake only if the two Swarm services run different applications (`are_different_programs`).
 fn conflict(
     own: TraefikDefinition,
     entry: &ProviderEntry,
@@ -181,7 +188,9 @@ fn conflict(
     let effect = match (&differing_key, object.section) {
         (Some(_), _) => FaultEffect::DisablesRouter,
         // Traefik merges equal definitions of a service into one load balancer.
-        (None, TraefikSection::Services) if is_mix(entry, other_entry, object.name()) => {
+        (None, TraefikSection::Services)
+            if are_different_programs(entry, other_entry, object.name()) =>
+        {
             FaultEffect::Other("Traefik sends the requests to the tasks of both in turn.")
         }
         (None, _) => return None,
@@ -244,7 +253,10 @@ fn conflict_help(object: TraefikObject, entry: &ProviderEntry, key: Option<&str>
     format!("use a different name for each {noun}{users}{}", reason.unwrap_or_default())
 }
 
-/// Adds the other side to a conflict about `claim`.
+/// Makes the `fault` of a conflict refer to the `other` definition.
+///
+/// `claim` names what both sides want, such as `router http web`. If the other side is in another stack, the claim lets
+/// the findings of both stacks be combined. Otherwise, the finding points at the other definition.
 pub(super) fn between(
     mut fault: TraefikFault,
     claim: String,

@@ -30,12 +30,18 @@ pub(super) fn check(node: &TraefikNode, effect: FaultEffect) -> Option<TraefikFa
     Some(TraefikFault::new(FaultTopic::Value, effect, &node.value_at, message).help(help))
 }
 
-/// Like [`check`], for a key that takes any text. `refusal` is the effect if Traefik cannot use the text.
+/// Returns the fault of a text in one of Traefik's files that has a placeholder which nothing replaces, such as
+/// `${DOMAIN}`.
+///
+/// Traefik uses most such texts literally. If the key needs a form that the placeholder breaks, such as an address, the
+/// fault has the effect `refusal`.
 pub(super) fn check_text(node: &TraefikNode, refusal: FaultEffect) -> Option<TraefikFault> {
     let host = unreplaced(node)?.split_once("://").and_then(|(_, rest)| rest.split('/').next());
     let is_refused = match node.meaning() {
         Some(TraefikValueKind::Address | TraefikValueKind::Status) => true,
+        // Traefik ignores `excludedIPs` if a `depth` is set.
         Some(TraefikValueKind::Range) => !node.is("excludedips"),
+        // The `url` of a server can't be parsed with a brace in its host.
         Some(TraefikValueKind::Url) => node.is("url") && host.is_some_and(|it| it.contains('{')),
         _ => false,
     };

@@ -39,7 +39,9 @@ impl Polling {
 pub struct RunningProxies(Vec<(Polling, BTreeSet<String>)>);
 
 impl RunningProxies {
-    /// Reads them from the answers of an Engine. Their variables and configs must not have been hashed yet.
+    /// Finds the Traefik services in a snapshot of a swarm, and reads how often each polls for tasks.
+    ///
+    /// That option can be in a variable or a config, so the snapshot must not have hashes in their place yet.
     pub fn of_snapshot(snapshot: &Snapshot) -> Self {
         let services = snapshot.services.iter().flatten().filter(|service| {
             let image = service["Spec"]["TaskTemplate"]["ContainerSpec"]["Image"].as_str();
@@ -54,6 +56,7 @@ impl RunningProxies {
             let config = snapshot.configs.iter().flatten().find(|it| it["Spec"]["Name"] == name)?;
             serde_json::from_value::<Data>(config["Spec"]["Data"].clone()).ok()?.bytes()
         };
+        // Convert only the proxies and the networks, instead of the whole swarm.
         let part = Snapshot {
             services: Some(services),
             networks: snapshot.networks.clone(),

@@ -104,15 +104,18 @@ impl TraefikProxy {
         proxy
     }
 
-    /// Returns what is known about a proxy before its options are read.
+    /// Returns what a service's image and networks say about the Traefik that it runs, before its options are read.
     fn of_service(service: &Named<Service>, stack: &Stack, builds: &Builds) -> Self {
         let image = text(service.image.as_ref());
         let is_built = stack.images.is_built(service) || builds.of(image).next().is_some();
+        // Only the unchanged public image is known to contain no configuration files.
         let is_stock = recognized_image(service).is_some_and(|it| !it.is_copy()) && !is_built;
 
         let version = releases_of(image, stack.today);
+        // With `traefik:${TAG:-v3.1}`, the deploy may choose another version than the default.
         let is_default_tag = version.major().is_some()
             && service.image.iter().any(|it| !is_certain(it.place, stack));
+        // Such a proxy can share a network with other stacks although it lists none.
         let is_on_named_default = service.networks.is_empty()
             && network(stack, "default")
                 .is_some_and(|it| it.external.is_some() || it.value.name.is_some());
@@ -205,7 +208,8 @@ impl TraefikProxy {
         self.faults.push(fault.help(help));
     }
 
-    /// Reports that a file replaces the `flags`, and those of their faults that apply nevertheless.
+    /// Reports that Traefik ignores the `flags` of its command, because it reads a file of options. `reason` ends the
+    /// message, and names that file.
     fn report_ignored_flags(&mut self, flags: RawOptions, reason: &str) {
         if let Some(first) = flags.tree.children.first() {
             let message = format!("Traefik ignores the options in its command {reason}");
@@ -219,6 +223,7 @@ impl TraefikProxy {
             self.faults.push(fault.help(help));
         }
 
+        // Some flags stop Traefik even so: a few that version 3 has removed, and a first one without dashes.
         self.faults.extend(startup::removed_flags(&flags.tree, self.version));
         self.faults.extend(flags.faults.into_iter().filter(|it| it.topic == FaultTopic::Option));
     }

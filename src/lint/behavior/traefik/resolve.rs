@@ -90,15 +90,17 @@ impl<'a> UsedDefinitions<'a> {
 }
 
 impl TraefikProxy {
-    /// Returns the entry points on which a router may listen.
+    /// Returns the entry points on which a router may listen: those in its `entrypoints`, or else Traefik's defaults.
     pub(crate) fn entry_points_of(&self, router: TraefikObject) -> Vec<EntryPoint<'_>> {
         let mut all = self.entry_points();
+        // A UDP router needs a UDP entry point, and the others need TCP. An unknown address may be either.
         all.retain(|point| {
             point
                 .address
                 .is_none_or(|address| address.is_udp == (router.protocol == TraefikProtocol::Udp))
         });
 
+        // An unknown value of `asDefault` counts as true.
         let is_default = |point: &EntryPoint| {
             point
                 .options
@@ -107,6 +109,7 @@ impl TraefikProxy {
         match router.node.get_non_empty("entrypoints").map(TraefikNode::items) {
             Some(names) => all.retain(|it| names.iter().any(|name| may_be_equal(name, it.name))),
             None if all.iter().any(is_default) => all.retain(is_default),
+            // Without `asDefault`, a router gets all entry points except the one for Traefik's own pages.
             None => all.retain(|it| it.name != TRAEFIK),
         }
         all
@@ -120,8 +123,10 @@ impl ProxyView {
         own.map_or(matches!(provider, "docker" | "swarm"), |it| it == provider)
     }
 
-    /// Returns the definitions that a name can mean. A name without a provider has that of its user, which
-    /// `is_in_file` or else in labels.
+    /// Returns the definitions that a reference such as `auth` or `auth@file` can mean.
+    ///
+    /// A name without `@` is looked up where the reference is written: in the proxy's files if `is_in_file`, and else
+    /// in labels.
     pub fn find<'v>(
         &'v self,
         protocol: TraefikProtocol,
@@ -134,12 +139,14 @@ impl ProxyView {
             None => (name, is_in_file, !is_in_file),
         };
         let all = self.named(protocol, section, name);
+        // A definition has an `entry` if it comes from labels, which count only if Traefik may read them.
         all.filter(move |definition| {
             definition.entry.map_or(in_files, |entry| in_labels && entry.selection.may_be_read())
         })
     }
 
-    /// Follows the names that a definition uses. A router also has the middlewares of its entry points.
+    /// Collects all that a router or a middleware uses, directly or through others, such as its service and the members
+    /// of a `chain`. A router also uses the middlewares of its entry points.
     pub fn parts<'v>(&'v self, start: TraefikDefinition<'v>) -> UsedDefinitions<'v> {
         let mut parts = UsedDefinitions { known: vec![start], ..UsedDefinitions::default() };
         let mut next = 0;
@@ -148,6 +155,7 @@ impl ProxyView {
         while next < MAX_VISITED
             && let Some(&user) = parts.known.get(next)
         {
+            // Only a definition from labels has an `entry`.
             let is_in_file = user.entry.is_none();
             for reference in self.used_by(user) {
                 let TraefikReference { section, name, .. } = reference;

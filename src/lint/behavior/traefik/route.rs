@@ -181,13 +181,14 @@ impl ProxyView {
         Self::new(seen, &members, stack)
     }
 
-    /// Returns the faults that may disable a router with these parts.
+    /// Returns the faults that may disable a `router`. `parts` has the router and all definitions that it uses.
     fn faults_of(
         &self,
         router: TraefikDefinition,
         parts: &UsedDefinitions,
         stack: &Stack,
     ) -> Vec<TraefikFault> {
+        // A report names a conflict only once, but here both of its sides need the fault.
         let is_report = false;
         let may_affect_part =
             |it: &&TraefikFault| it.effect == FaultEffect::DropsService || !it.is_outage();
@@ -196,6 +197,8 @@ impl ProxyView {
         for part in &parts.known {
             faults.extend(judge::check(*part, self, stack));
             faults.extend(merge::check(*part, self, stack, is_report));
+            // A definition from labels has an `entry`, whose faults count too, such as a typo that drops all its
+            // labels.
             let of_labels = part.entry.iter().flat_map(|it| &it.labels.faults);
             faults.extend(of_labels.filter(may_affect_part).cloned());
         }
@@ -352,8 +355,17 @@ impl ProxyView {
         }
     }
 
-    /// Returns the service of the swarm that is behind the Traefik `service` of a router.
-    fn target_of(&self, router: TraefikDefinition, service: &str, name: &str) -> Option<ServiceId> {
+    /// Returns the Swarm service that gets the requests of a `router`, whose Traefik service is called `service`. For a
+    /// built-in one such as `api@internal`, that is the proxy.
+    ///
+    /// Returns `None` if a file or another provider defines the Traefik service. `stack_name` is that of the checked
+    /// stack.
+    fn target_of(
+        &self,
+        router: TraefikDefinition,
+        service: &str,
+        stack_name: &str,
+    ) -> Option<ServiceId> {
         let TraefikDefinition { object, entry } = router;
         let defines_it = |entry: &&ProviderEntry| {
             entry
@@ -364,14 +376,16 @@ impl ProxyView {
         let found =
             self.find(object.protocol, TraefikSection::Services, service, entry.is_none()).next();
         let holder = match found {
+            // Several Swarm services can define the name. Prefer the one that has the router, which is `entry`.
             Some(found) => entry.filter(defines_it).or(found.entry),
             None if service.contains('@') => None,
+            // If the router names no service, or an undefined one, assume that it leads to its own Swarm service.
             None => entry,
         };
 
         match holder {
-            Some(holder) => Some(holder.id(name)),
-            None if service.ends_with("@internal") => self.proxy_id(name),
+            Some(holder) => Some(holder.id(stack_name)),
+            None if service.ends_with("@internal") => self.proxy_id(stack_name),
             None => None,
         }
     }

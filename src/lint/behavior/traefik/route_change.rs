@@ -35,8 +35,10 @@ impl RouteChange {
         }
     }
 
-    /// Masks the values of a running swarm in its rule and in the path of its address. The host stays readable.
+    /// Hides the possible secrets of a running swarm in this change, by applying `mask` to the route's rule and to the
+    /// path of its address. The host stays readable.
     pub fn mask_running_values(&mut self, mask: impl Fn(&str) -> String) {
+        // Unless the route is new, its address comes from the swarm. Cut off a path that may be a token.
         if self.change != RouteEvent::Appears && public_name(&self.route) != self.route.address {
             self.address = public_name(&self.route);
         }
@@ -45,6 +47,7 @@ impl RouteChange {
             return;
         }
 
+        // The name of the change could repeat what is masked, so use the router's name instead.
         self.name_by_router();
         self.route.rule = rule;
         self.route.requests.path = self.route.requests.path.as_deref().map(&mask);
@@ -181,9 +184,11 @@ pub fn between<'a>(
 ) -> Vec<RouteChange> {
     new.keep_running(old, is_pruned);
     let mut comparison = Comparison::new(old, &new);
+    // A stack that is not deployed must not hide the loss of an address that it also has.
     comparison.drop_strangers();
 
     let mut changes = addresses::compare(&comparison.before.routes, &comparison.after.routes);
+    // Find the cause of each change, and drop those whose route has only moved to files that we can't read.
     changes.retain_mut(|change| comparison.explain(change));
     comparison.add_closed_ports(&mut changes);
 
@@ -202,24 +207,28 @@ struct Comparison<'s, 'a> {
 }
 
 impl<'s, 'a> Comparison<'s, 'a> {
-    /// Builds both tables, without the routes that no proxy serves, or whose services may be stopped.
+    /// Builds the routing tables of a swarm before and after a change, without the routes that would falsify their
+    /// comparison.
     fn new(old: &'s RoutingState<'a>, new: &'s RoutingState<'a>) -> Self {
-        // A side without a proxy in sight is taken to have one elsewhere, unless the change removes it.
-        let was_blind = !old.has_reader() && new.has_reader() && !old.proxies.is_empty();
+        // If no Traefik in sight reads the labels, a table assumes one elsewhere, and has routes without a `proxy`.
+        // Those are not served if the change itself makes an existing Traefik read labels, or removes the last reader.
+        // A reader that the change turns into another program (`was_replaced`) may still serve them.
+        let starts_reading = !old.has_reader() && new.has_reader() && !old.proxies.is_empty();
         let was_replaced = new.proxies.is_empty()
             && old.proxy_ids().iter().any(|it| new.services.contains_key(it));
-        let is_blind = old.has_reader() && !new.has_reader() && !was_replaced;
+        let stops_reading = old.has_reader() && !new.has_reader() && !was_replaced;
 
         let mut before = old.routing();
-        if was_blind {
+        if starts_reading {
             before.routes.retain(|it| it.proxy.is_some());
         }
+        // A service that goes from `replicas: ${COUNT}` to 0 may have been stopped already, and then loses no route.
         before
             .routes
             .retain(|it| !it.owner.iter().chain(&it.proxy).any(|id| new.may_stay_stopped(id, old)));
 
         let mut after = new.routing();
-        if is_blind {
+        if stops_reading {
             after.routes.retain(|it| it.proxy.is_some());
         }
         Self { old, new, before, after, was_replaced }
@@ -351,14 +360,15 @@ fn closed_port(route: &Route, old: &RoutingState, new: &RoutingState) -> Option<
     })
 }
 
-/// Returns the published port of a route, if the routes that have its address `after` the change answer on none of
-/// its ports. A move to HTTPS is no loss.
+/// Returns the published port that a `route` loses although its address is still served, as when its router moves to
+/// another entry point. `after` has the routes for that address after the change.
 fn left_port(
     route: &Route,
     after: &[&Route],
     old: &RoutingState,
     new: &RoutingState,
 ) -> Option<u32> {
+    // Returns the published ports of the proxy that lead to a route's entry points, or `None` if they are unknown.
     let published = |route: &Route, side: &RoutingState| -> Option<BTreeSet<u32>> {
         let all = side.services.get(route.proxy.as_ref()?)?.ports.as_ref()?;
         let used = all
@@ -368,9 +378,11 @@ fn left_port(
     };
 
     let before = published(route, old)?;
+    // Unknown ports may be the same as before, and a move to HTTPS on port 443 is no loss.
     let stays = |new_route: &&Route| {
         published(new_route, new)
             .is_none_or(|ports| ports.contains(&443) || !ports.is_disjoint(&before))
     };
+    // A mere redirect has no content to lose. Of several lost ports, the highest is named.
     if route.is_redirection || after.iter().any(stays) { None } else { before.last().copied() }
 }

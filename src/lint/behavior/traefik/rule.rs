@@ -126,6 +126,8 @@ impl<'a> Parser<'a> {
         Ok(RuleExpression::Any(any))
     }
 
+    /// Parses one operand of `&&` or `||` in a Traefik rule: a negation, an expression in parentheses, or a matcher.
+    /// `depth` is the nesting so far, which is limited to protect the stack.
     fn operand(&mut self, depth: usize) -> Result<RuleExpression<'a>, RuleParseError> {
         if depth > MAX_DEPTH {
             return Err(RuleParseError::Unknown);
@@ -179,6 +181,7 @@ impl<'a> Parser<'a> {
         let mut characters = self.rest.char_indices();
         let quote = match characters.next() {
             Some((_, quote @ ('`' | '"'))) => quote,
+            // Go's syntax allows a value in parentheses. This parser doesn't read it, so it gives no verdict.
             Some((_, '(')) => return Err(RuleParseError::Unknown),
             _ => {
                 return Err(self.unexpected("without backticks", "put the value between backticks"));

@@ -26,10 +26,10 @@ const DIRECTORY: &str = "/running-configs";
 /// Returns the content of the config with this name in the swarm, if it is known.
 pub(super) type ConfigReader<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
 
-/// Returns the proxies that run before the deploy in `diff`.
+/// Returns the Traefik proxies of a stack as they run before the deploy in `diff`.
 ///
-/// Their images, arguments, variables and configs come from the swarm. That doesn't have the files on the nodes, so a
-/// proxy gets the mounted files that the stack gives it now.
+/// Their images, arguments, variables and configs come from the swarm. It doesn't have the files on the nodes, so a
+/// proxy gets the mounted files that the stack file gives it.
 pub(super) fn proxies(
     diff: &Diff,
     stack: &Stack,
@@ -42,6 +42,7 @@ pub(super) fn proxies(
         if !has_role(&running.spec.task_template.container_spec.image, Role::Traefik) {
             continue;
         }
+        // The running spec can have hashes in place of secrets. `revealed` restores those that the new spec also has.
         let new = diff.specs.services.get(key);
         let old =
             service_of(&new.map_or_else(|| running.spec.clone(), |it| revealed(&running.spec, it)));
@@ -49,6 +50,7 @@ pub(super) fn proxies(
             Some(current) => with_settings_of(current, old),
             None => Named { name: unplaced(key), value: old },
         };
+        // The proxies of the stack file must pass this test too, so that both sides of the comparison agree.
         if !is_traefik(&service) {
             continue;
         }
@@ -104,7 +106,8 @@ struct RunningFiles<'a> {
 }
 
 impl RunningFiles<'_> {
-    /// Gives a `service` the configs of its `running` spec in place of today's.
+    /// Gives a `service` from the stack file the configs of its `running` spec, so that Traefik's files are read as
+    /// they are before the deploy. `read` returns the content of a config in the swarm.
     fn mount_configs(
         &mut self,
         service: &mut Service,
@@ -117,6 +120,8 @@ impl RunningFiles<'_> {
             Some((format!("/{}", config.file.as_ref()?.name.trim_start_matches('/')), &config.name))
         });
         let targets: BTreeMap<_, _> = targets.collect();
+        // Drop the configs that only the deploy adds. One whose path is on a running mount stays, and stands in for the
+        // file on the node.
         service.configs.retain(|config| {
             let path = config_path(config);
             targets.contains_key(&path)
@@ -124,12 +129,15 @@ impl RunningFiles<'_> {
         });
 
         for (target, name) in targets {
+            // Use the running content only if the new file can be read too. Otherwise, all its routes would seem to
+            // change.
             let Some(content) = read(name).filter(|_| !self.is_unread(&target, service)) else {
                 continue;
             };
             service.configs.retain(|it| config_path(it) != target);
             service.volumes.retain(|it| text(it.target.as_ref()) != target);
 
+            // Declare the content as a config with a made-up path, which `self` serves from memory.
             let file = format!("{DIRECTORY}{target}");
             let templating = swarm.configs.get(name).and_then(|it| it.templating.as_ref());
             let declaration = FileObject {

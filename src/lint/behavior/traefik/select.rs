@@ -26,12 +26,16 @@ pub enum ProviderSelection {
 }
 
 impl ProviderSelection {
+    /// Decides whether the Traefik of a `view` reads a service, from `traefik.enable` and the provider's `constraints`.
+    /// `written` has all labels of the service, because a constraint can ask for any.
     pub(super) fn of(labels: &TraefikLabels, written: &[Named<Text>], view: &ProxyView) -> Self {
+        // Traefik can't decode `no` or `off` as a boolean, and so drops the service. That is what the user wants.
         let says_no = |label: &TraefikNode| matches!(label.written(), "no" | "off");
         if labels.is_off() || labels.tree.child("enable").is_some_and(says_no) {
             return Self::Off;
         }
 
+        // This is `None` if the constraints can't be evaluated.
         let is_allowed = match view.provider().and_then(|it| it.get_non_empty("constraints")) {
             Some(node) => parse(node.written()).ok().and_then(|it| satisfies(written, &it)),
             None => Some(true),
@@ -49,18 +53,22 @@ impl ProviderSelection {
     }
 }
 
-/// Whether a label or the default of the proxy enables a service that is not turned off. `None` if that is unknown.
+/// Whether `traefik.enable`, or else the provider's `exposedByDefault`, enables a service. Returns `None` if that is
+/// unknown. The caller has ruled out that the label is false.
 fn is_enabled(labels: &TraefikLabels, view: &ProxyView) -> Option<bool> {
     if let Some(label) = labels.tree.child("enable") {
         return (!label.is_unknown()).then_some(true);
     }
-    // Traefik decodes `traefik.enabled` before it looks at its options.
+    // Traefik also decodes a misspelling such as `traefik.enabled=true`, before it looks at its options. Count the
+    // service as enabled, so that the typo is reported instead of a missing label.
     if labels.tree.children.iter().any(|it| it.name.starts_with("enable") && it.written() == "true")
     {
         return Some(true);
     }
 
     let provider = view.provider()?;
+    // A label with an unknown name may be `traefik.enable`, and options that were not read may change the default.
+    // `is_open` says that there are such labels or options.
     let is_default_known =
         provider.has("exposedbydefault") || view.proxy().is_some_and(|it| !it.is_open);
     if labels.is_open || !is_default_known {

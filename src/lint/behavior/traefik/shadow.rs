@@ -72,16 +72,20 @@ impl<'a> Router<'a> {
         self.rule == other.rule || other.requests.iter().all(has)
     }
 
-    /// Whether it matches every request of a router for another service.
+    /// Whether this router matches every request of an `other` one, and would send it to a different place.
     fn covers(&self, other: &Self) -> bool {
         let own = self.definition.object;
         let others = other.definition.object;
+        // Only routers of different Swarm services are compared. Two with the same name are a conflict of their own.
         let is_separate = !std::ptr::eq(self.entry, other.entry) && own.name() != others.name();
+        // A router with TLS gets only HTTPS requests, and one without it only plain HTTP.
         let has_same_tls = || own.node.has("tls") == others.node.has("tls");
+        // An empty list means the proxy's default entry points, so it can only be compared with another empty one.
         let covers_entry_points = || {
             self.entry_points.is_empty() == other.entry_points.is_empty()
                 && other.entry_points.iter().all(|it| self.entry_points.contains(it))
         };
+        // If both use the same Traefik service, the requests still arrive.
         let services_differ = || {
             service_of(own, Some(&self.entry.labels))
                 .is_none_or(|it| Some(it) != service_of(others, Some(&other.entry.labels)))
@@ -95,7 +99,8 @@ impl<'a> Router<'a> {
     }
 }
 
-/// Returns the faults of the routers of the own stack.
+/// Finds the routers of the checked stack that take or lose requests by mistake: one whose requests all go to another
+/// router, one whose login another router bypasses, and a TCP router that also takes port 80.
 pub(super) fn check(view: &ProxyView, stack: &Stack) -> Vec<TraefikFault> {
     let routers: Vec<_> = view.routers().filter_map(|it| Router::of(it, stack)).collect();
     let mut by_host: FxHashMap<&str, Vec<usize>> = FxHashMap::default();
@@ -105,7 +110,8 @@ pub(super) fn check(view: &ProxyView, stack: &Stack) -> Vec<TraefikFault> {
         }
     }
 
-    let first = |(at, own): (usize, &Router)| {
+    let fault_of_router = |(at, own): (usize, &Router)| {
+        // A router that takes all requests of this one must also have its first host.
         let others = by_host.get(own.requests.first()?.host.as_deref()?)?;
         let others: Vec<_> =
             stack.context.exceeded_limits.take(Limit::RoutersOfHost, others).collect();
@@ -116,8 +122,11 @@ pub(super) fn check(view: &ProxyView, stack: &Stack) -> Vec<TraefikFault> {
         });
         shadowed.or_else(|| bypass::check(own, others.iter().map(|it| &routers[**it]), view))
     };
+    // The services of the checked stack have no `stack`.
     let own = routers.iter().enumerate().filter(|(_, router)| router.entry.stack.is_none());
-    own.filter_map(first).chain(view.routers().filter_map(|it| takes_all_ports(it, view))).collect()
+    own.filter_map(fault_of_router)
+        .chain(view.routers().filter_map(|it| takes_all_ports(it, view)))
+        .collect()
 }
 
 /// Returns the fault of a router that an `other` covers. Of two equal ones in a stack, only the second gets it.
@@ -132,13 +141,15 @@ fn fault(own: &Router, other: &Router, is_second: bool, stack: &Stack) -> Option
     Some(between(fault, claim, other.definition, stack).of(&own.entry.service))
 }
 
-/// Returns the fault of two routers of one rank, if they match the same requests.
+/// Returns the fault of two routers with the same priority, if they match the same requests. `is_second` says that
+/// `own` is defined after `other`.
 fn same_rule(own: &Router, other: &Router, is_second: bool) -> Option<TraefikFault> {
     if own.requests != other.requests {
         return None;
     }
     let holder = match &other.entry.stack {
         Some(name) => format!("the stack {}", backticked(name)),
+        // Both are in the checked stack, so only the second one reports the pair.
         None if is_second => backticked(&other.entry.service),
         None => return None,
     };
@@ -150,9 +161,9 @@ fn same_rule(own: &Router, other: &Router, is_second: bool) -> Option<TraefikFau
     Some(fault.help("give each service its own host or path"))
 }
 
-/// Returns the fault of a router whose requests all go to an `other` of a higher rank.
+/// Returns the fault of the router `own`, whose requests all go to an `other` with a higher priority.
 fn outranked(own: &Router, other: &Router) -> Option<TraefikFault> {
-    // The priorities say which of them is the fallback.
+    // Equal rules with an explicit priority are deliberate: one router is the fallback of the other.
     if own.requests == other.requests && own.priority.or(other.priority).is_some() {
         return None;
     }
@@ -165,9 +176,10 @@ fn outranked(own: &Router, other: &Router) -> Option<TraefikFault> {
     let fault =
         TraefikFault::new(FaultTopic::Conflict, effect, own.definition.object.at(), message)
             .help(format!("give {loser} a `priority` above {}", other.rank()));
-    Some(
-        fault.only_if(own.priority.is_some() || other.priority.is_none(), FaultCertainty::Possible),
-    )
+    // The user may have given `own` a low priority on purpose. The fault is certain only if `own` has none, and loses
+    // to an explicit one.
+    let may_be_intended = own.priority.is_some() || other.priority.is_none();
+    Some(fault.only_if(may_be_intended, FaultCertainty::Possible))
 }
 
 /// Returns the fault of a TCP router for all connections that also gets those for port 80.

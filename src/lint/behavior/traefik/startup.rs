@@ -29,15 +29,19 @@ pub struct ListenAddress<'a> {
 }
 
 impl<'a> ListenAddress<'a> {
-    /// Parses `HOST:PORT/PROTOCOL`, in which only the colon is required.
+    /// Parses the address of an entry point, such as `:443` or `[::1]:53/udp`. Only the colon is required. Returns
+    /// `None` if Traefik can't listen on it.
     pub(super) fn parse(text: &'a str) -> Option<Self> {
         let (address, protocol) = text.split_once('/').unwrap_or((text, "tcp"));
         let is_udp = protocol.eq_ignore_ascii_case("udp");
         let (host, port) = address.rsplit_once(':')?;
+        // The port is recorded as 0 if it is a name, as in `:http`, or if it is empty and the system chooses it.
         let port =
             if port.bytes().all(|it| it.is_ascii_alphabetic()) { 0 } else { port.parse().ok()? };
+        // An IPv6 address needs brackets.
         let is_host =
             !host.contains(['"', '\'', ' ']) && (host.starts_with('[') || !host.contains(':'));
+        // Give "all addresses" one spelling, so that `:80` equals `0.0.0.0:80`.
         let host = if matches!(host, "0.0.0.0" | "[::]") { "" } else { host };
         (is_host && (is_udp || protocol.eq_ignore_ascii_case("tcp"))).then_some(Self {
             host,
@@ -121,6 +125,8 @@ pub(super) fn removed_flags(flags: &TraefikNode, version: ReleaseRange) -> Vec<T
     decode(&mut removed, TraefikTreeKind::Options, version).faults
 }
 
+/// Returns the faults in Traefik's decoded options: values that it refuses, entry points with a missing or shared
+/// address, and options that are set for the wrong provider.
 pub(super) fn check(proxy: &TraefikProxy) -> Vec<TraefikFault> {
     let mut faults = values::check(&proxy.options, FaultEffect::DoesNotStart);
     faults.extend(

@@ -92,7 +92,10 @@ impl<'a> RoutingService<'a> {
         }
     }
 
+    /// Extracts what Traefik's routes depend on from the spec of a running service. `is_own` says that it belongs to
+    /// the checked stack.
     fn of_spec(spec: &ServiceSpec, is_own: bool) -> Self {
+        // A published port of 0 means that Swarm chooses one.
         let ports =
             spec.endpoint_spec.iter().flat_map(|it| &it.ports).filter(|it| it.published_port > 0);
         Self {

@@ -89,17 +89,23 @@ pub fn files(stack: &Stack) -> Vec<String> {
     Kept::of(stack).proxies.iter().flat_map(|it| &it.files).cloned().collect()
 }
 
-/// Returns the routing table of a stack whose neighbors are set.
+/// Returns what each Traefik in the swarm makes of a stack, with one view for each proxy and kind of labels.
+///
+/// The result is cached, so the stack's neighbors must be set before the first call.
 pub fn traefik_routing_table(stack: &Stack) -> &Table {
     Kept::of(stack).table.get_or_init(|| {
         let members: Vec<_> =
             stack.services.iter().map(|it| LabeledService::of(it, None)).collect();
         let proxies = proxies(&stack.context.routing, stack);
         let views = readers(&proxies).into_iter().map(|it| ProxyView::new(it, &members, stack));
+        // The stack's own proxies have no `stack`. One that reads no labels of services still needs a view of its
+        // files.
         let others =
             proxies.iter().filter(|it| it.stack.is_none() && !it.proxy.may_read_services());
         let others = others.map(|it| ProxyView::new(Some(it.clone()), &[], stack));
 
+        // Some proxies read the labels of containers. If this stack has its own proxy, another one that is not known to
+        // be in the same swarm is more likely an alternative to it.
         let has_own = proxies.iter().any(|it| it.stack.is_none());
         let of_containers = proxies.iter().take(MAX_PROXIES).filter(|it| {
             it.proxy.container_provider().is_some() && (it.is_certainly_in_swarm || !has_own)
@@ -119,16 +125,18 @@ pub fn unread_parts(stack: &Stack) -> usize {
     proxies(&stack.context.routing, stack).iter().map(|it| count(&it.proxy)).sum()
 }
 
-/// Returns all faults in the labels, options and files of a stack.
+/// Returns all faults in the Traefik labels of a stack, and in the options and files of its proxies.
 pub(crate) fn faults(stack: &Stack) -> &[TraefikFault] {
     let kept = Kept::of(stack);
     kept.faults.get_or_init(|| {
         let table = traefik_routing_table(stack);
         let mut faults = judge::faults(&table.views, stack);
         faults.extend(kept.proxies.iter().flat_map(|it| &it.faults).cloned());
+        // These proxies read no labels of services, so there is nothing to compare, and each is judged alone.
         faults.extend(table.other_views.chunks(1).flat_map(|it| judge::faults(it, stack)));
 
-        // A service with both kinds of labels may have those of its containers only for Compose.
+        // If a proxy also reads a service's `deploy.labels`, its container labels may be meant only for Compose, so
+        // their faults are less certain.
         faults.extend(judge::faults(&table.container_views, stack).into_iter().map(|fault| {
             let has_both = table.view_of(&fault.service).is_some_and(|it| it.proxy().is_some());
             fault.only_if(has_both, FaultCertainty::Likely)

@@ -137,7 +137,11 @@ fn check_words(code: &str, runs: bool, has_variables: bool) -> Option<&'static s
     (runs && has_wrong_arguments).then_some("an `env` that does not get exactly one name")
 }
 
-/// Splits an action into words and signs. A string becomes its opening quote, and a field stays with what it follows.
+/// Splits the code between `{{` and `}}` of a Go template into tokens. A string is reduced to its opening quote, so
+/// `env "HOST"` gives `env` and `"`.
+///
+/// A field stays attached to what it follows, as in `$item.Name` or `).Name`, so that it doesn't look like a field of
+/// the template's data.
 fn words(code: &str) -> Vec<&str> {
     let is_in_word = |it: char| it.is_alphanumeric() || "_.$".contains(it);
     let mut words = Vec::new();

@@ -28,9 +28,12 @@ pub(super) struct ReferenceChecker<'a> {
 }
 
 impl ReferenceChecker<'_> {
+    /// Returns a fault for each name below `root` that refers to nothing, such as a misspelled middleware, entry point
+    /// or certificate resolver.
     pub(super) fn check(&self, root: &TraefikNode) -> Vec<TraefikFault> {
         let mut faults: Vec<_> =
             references(root).into_iter().filter_map(|it| self.check_reference(it)).collect();
+        // Only Traefik's options define entry points and resolvers, so all of those must have been read.
         let Some(proxy) = self.view.proxy().filter(|it| !it.is_open) else { return faults };
         for node in root.all() {
             match node.meaning() {
@@ -38,7 +41,7 @@ impl ReferenceChecker<'_> {
                     faults.extend(self.check_entry_points(node, proxy));
                 }
                 Some(TraefikValueKind::Resolver) => {
-                    faults.extend(certificate_resolver(node, proxy));
+                    faults.extend(check_certificate_resolver(node, proxy));
                 }
                 _ => {}
             }
@@ -164,7 +167,7 @@ impl ReferenceChecker<'_> {
 
         // The provider decides where the name must be defined, and whether the fault stands.
         let fault = match name.split_once('@').map(|(_, provider)| provider) {
-            Some("internal") => self.internal(reference, fault),
+            Some("internal") => self.in_internal_provider(reference, fault),
             Some("file") => self.in_files(reference, fault),
             None if self.is_in_file() => self.in_files(reference, fault),
             Some(provider) if !self.view.is_of_labels(provider) => {
@@ -191,13 +194,19 @@ impl ReferenceChecker<'_> {
         Some(format!("{}@{provider}", reference.bare_name()))
     }
 
-    /// Completes the fault of a name with `@internal`, or drops it if Traefik may have that name.
-    fn internal(&self, reference: TraefikReference, fault: TraefikFault) -> Option<TraefikFault> {
+    /// Decides on the `fault` for an unresolved name such as `api@internal`. Returns it with a help, or `None` if
+    /// Traefik may provide that name itself.
+    fn in_internal_provider(
+        &self,
+        reference: TraefikReference,
+        fault: TraefikFault,
+    ) -> Option<TraefikFault> {
         let name = reference.bare_name();
         if reference.section != TraefikSection::Services {
-            let is_own =
+            // The middlewares and other definitions that Traefik creates itself have these prefixes.
+            let is_built_in =
                 ["default", "dashboard_", "redirect-"].iter().any(|it| name.starts_with(it));
-            return (!is_own).then(|| fault.help("specify the provider that defines it"));
+            return (!is_built_in).then(|| fault.help("specify the provider that defines it"));
         }
 
         let Some((_, option)) = INTERNAL.iter().find(|(own, _)| *own == name) else {
@@ -205,6 +214,8 @@ impl ReferenceChecker<'_> {
             return Some(fault.help(format!("before `@internal`, use one of {names}")));
         };
 
+        // A service such as `noop` always exists. One such as `api` needs its option, which is certainly missing only
+        // if all options were read.
         let option = (*option)?;
         let proxy = self.view.proxy()?;
         let help = format!("configure Traefik with {}", proxy.option(option, ""));
@@ -212,13 +223,15 @@ impl ReferenceChecker<'_> {
             .then(|| fault.help(help).cap_certainty(FaultCertainty::ForThisProxy))
     }
 
-    /// Like [`Self::internal`], for a name of the file provider.
+    /// Decides on the `fault` for an unresolved name that one of Traefik's files would have to define, such as
+    /// `auth@file`. Returns it with a help, or `None` if a file may define the name after all.
     fn in_files(&self, reference: TraefikReference, fault: TraefikFault) -> Option<TraefikFault> {
         let proxy = self.view.proxy()?;
         let name = reference.bare_name();
         let fault = fault.cap_certainty(FaultCertainty::ForThisProxy);
         let nodes = proxy.routes.iter().flat_map(|it| reference.section.nodes(self.protocol(), it));
         let names = nodes.map(|it| it.name.as_str());
+        // The name may be in a file that was not read, or be hidden behind a variable.
         if !self.view.is_complete() || names.clone().any(|it| may_be_equal(it, name)) {
             return None;
         }
@@ -337,7 +350,8 @@ impl ReferenceChecker<'_> {
         self.undefined_in_labels(section, name, fault)
     }
 
-    /// Returns the name in labels that an undefined one was probably meant to be.
+    /// Returns the defined name in labels that an undefined `name` was probably meant to be, such as `auth` for `auht`.
+    /// `self.user` is the definition that has the reference.
     fn meant_in_labels(&self, section: TraefikSection, name: &str) -> Option<&str> {
         let protocol = self.protocol();
         let entry = self.user.and_then(|it| it.entry);
@@ -351,13 +365,15 @@ impl ReferenceChecker<'_> {
 
         let is_service_of_router = section == TraefikSection::Services
             && self.user.is_some_and(|it| it.object.section == TraefikSection::Routers);
+        // Without a similar name, a router most likely means the Traefik service in its own labels.
         if near.is_none() && is_service_of_router {
             return own.first().map(|it| it.name.as_str());
         }
         near
     }
 
-    /// Completes the fault of a name that no labels in sight define, or drops it if too few are in sight.
+    /// Adds a help to the `fault` for a name that none of the labels that we see define. Returns `None` if it is more
+    /// likely defined elsewhere.
     fn undefined_in_labels(
         &self,
         section: TraefikSection,
@@ -365,7 +381,8 @@ impl ReferenceChecker<'_> {
         fault: TraefikFault,
     ) -> Option<TraefikFault> {
         let meant = self.meant_in_labels(section, name);
-        // Without a proxy, most stacks of the swarm are probably elsewhere. Containers need no stack at all.
+        // With no Traefik in sight, most stacks of the swarm are probably in other repositories. Container labels can
+        // also come from containers outside any stack. In both cases, only a probable typo is reported.
         let sees_swarm = self.view.proxy().is_some() && self.view.level == LabelLevel::Service;
         if !sees_swarm && meant.is_none() {
             return None;
@@ -511,7 +528,9 @@ fn is_plain_name(name: &str) -> bool {
     !name.is_empty() && name.chars().all(|it| it.is_ascii_alphanumeric() || "-_".contains(it))
 }
 
-fn certificate_resolver(node: &TraefikNode, proxy: &TraefikProxy) -> Option<TraefikFault> {
+/// Returns the fault of a value such as `tls.certresolver=le`, if Traefik's options define no resolver of that name. An
+/// empty value names none, and a name with a variable may match.
+fn check_certificate_resolver(node: &TraefikNode, proxy: &TraefikProxy) -> Option<TraefikFault> {
     let names: Vec<_> =
         proxy.options.below("certificatesresolvers").iter().map(|it| it.name.as_str()).collect();
     let name = node

@@ -62,14 +62,17 @@ pub(super) fn regex_problem(text: &str) -> Option<&'static str> {
     (depth > 0).then_some("lacks a `)`")
 }
 
-/// Returns what follows the class of characters whose `[` is before `text`.
+/// Skips a character class of a regular expression, such as `[a-z]`. `text` starts after its `[`. Returns what follows
+/// its `]`, or `None` if it is not closed.
 fn after_class(text: &[u8]) -> Option<&[u8]> {
+    // A `]` at the start, as in `[]a]` or `[^]a]`, is a member of the class.
     let text = text.strip_prefix(b"^").unwrap_or(text);
     let mut rest = text.strip_prefix(b"]").unwrap_or(text);
     loop {
         rest = match rest {
             [] => return None,
             [b']', next @ ..] => return Some(next),
+            // The `]` of a named class such as `[:alpha:]` doesn't close the outer one. Nine bytes cover every name.
             [b'[', b':', next @ ..] => next
                 .windows(2)
                 .take(9)
@@ -89,9 +92,11 @@ fn has_bare_word(formula: &str) -> bool {
     })
 }
 
-/// Checks the values below a node against their meanings. `effect` is that of one which Traefik refuses.
+/// Checks that each value below `root` has the form that its key needs, such as a port or a regular expression, and
+/// returns at most one fault for each key. `effect` is what happens if Traefik refuses a value.
 pub(super) fn check(root: &TraefikNode, effect: FaultEffect) -> Vec<TraefikFault> {
-    let first = |node: &TraefikNode| {
+    let first_fault = |node: &TraefikNode| {
+        // First look for a placeholder such as `${PORT}` that nothing replaces, in the keys that can hold any text.
         if matches!(
             node.key?.kind,
             TraefikKeyType::Text | TraefikKeyType::List | TraefikKeyType::Switch
@@ -100,10 +105,11 @@ pub(super) fn check(root: &TraefikNode, effect: FaultEffect) -> Vec<TraefikFault
             return Some(fault);
         }
         let meaning = node.meaning()?;
+        // An item with an unknown variable can't be judged. A fault in another item holds whatever that variable is.
         let mut items = node.items().into_iter().filter(|it| !has_unknown_part(it));
         items.find_map(|it| check_item(node, meaning, it, effect)).map(TraefikFault::in_known_part)
     };
-    root.all().into_iter().filter_map(first).collect()
+    root.all().into_iter().filter_map(first_fault).collect()
 }
 
 /// Returns the fault of one value of a node, if it does not fit the `meaning` of its key.

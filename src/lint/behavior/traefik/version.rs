@@ -5,8 +5,8 @@ use swarm_plan_core::image::releases::{ANY_LATER, ReleaseNumber, ReleaseRange};
 use swarm_plan_core::image::traefik::LAST_READ;
 use swarm_plan_core::value::day::Day;
 
-/// Reads the tag of an image. A tag without a patch number follows the newest patch, and `latest` is what it was on
-/// the `day` of the deploy.
+/// Returns the releases of Traefik that the tag of an `image` can mean. `v3.1` follows the newest patch of 3.1, and
+/// `latest` is what it was on the `day` of the deploy.
 pub(super) fn releases_of(image: &str, day: Option<Day>) -> ReleaseRange {
     // In `v2.${MINOR}`, the start is known.
     let start = image::tag(image).and_then(|it| it.split_once(".$")).map(|(start, _)| start);
@@ -18,13 +18,14 @@ pub(super) fn releases_of(image: &str, day: Option<Day>) -> ReleaseRange {
     let tag = image::tag(image).filter(|it| !it.contains('$'));
     let releases = match ReleaseRange::starting_with(&tag.map_or_default(image::parse_tag_version))
     {
+        // The tag has no version. It still says something if it follows the newest release, as `latest` does.
         ReleaseRange::Any => {
             let known = image::recognize_image(image).filter(|it| it.newest().is_some());
             known.map_or_default(|it| it.as_of(day).releases())
         }
         written => written,
     };
-    // A digest keeps the release that the tag once had.
+    // A pull gets at least the last patch that we know of, unless a digest pins the release that the tag once had.
     if image.contains('@') { releases } else { releases.when_pulled(&LAST_READ) }
 }
 

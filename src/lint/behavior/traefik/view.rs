@@ -223,7 +223,8 @@ fn stack_and_service(other: IndexedService<'_>) -> (&str, &str) {
 }
 
 impl ProxyView {
-    /// Builds the table for some services of a swarm. It also gets the services of other stacks that matter to them.
+    /// Builds what the Traefik `seen` makes of the services in `members` and of its own files. `seen` is `None` if no
+    /// Traefik is in sight.
     pub(super) fn new(
         seen: Option<VisibleProxy>,
         members: &[LabeledService],
@@ -235,6 +236,7 @@ impl ProxyView {
         }
         view.add_files();
 
+        // Services of other stacks can share names or hosts with these. That only matters if labels are read.
         if !stack.neighborhood().is_alone()
             && view.proxy().is_none_or(TraefikProxy::may_read_services)
         {
@@ -243,13 +245,16 @@ impl ProxyView {
         view
     }
 
-    /// Returns the links of its entries, of its entry points, and of the files of its own proxy.
+    /// Returns the names and hosts that this view defines or uses, by which the related services of other stacks are
+    /// found.
     fn links(&self) -> Vec<CrossStackLink> {
         let mut links: Vec<_> =
             self.entries.iter().flat_map(|it| CrossStackLink::of(&it.labels)).collect();
         let Some(proxy) = self.proxy() else { return links };
 
+        // The middlewares of an entry point apply to every router on it, whichever stack runs the proxy.
         links.extend(proxy.options.child("entrypoints").into_iter().flat_map(CrossStackLink::uses));
+        // The proxy's files are only checked in the stack that runs it. Their definitions have no `entry`.
         if self.has_own_proxy() {
             links.extend(proxy.routes.iter().flat_map(CrossStackLink::uses));
             for TraefikDefinition { object, .. } in
@@ -261,7 +266,11 @@ impl ProxyView {
         links
     }
 
-    /// Adds the services of other stacks that are linked to the table, and in turn those whose definitions they use.
+    /// Adds the services of other stacks that share a name or a host with this view, and in turn those whose
+    /// definitions they use. The `members` are in the view already.
+    ///
+    /// For example, if a router uses the middleware `auth`, the *counterpart* of that link is a service that defines
+    /// `auth`.
     fn add_linked_neighbors(&mut self, members: &[LabeledService], stack: &Stack) {
         let mut links = self.links();
         let mut taken: FxHashSet<_> =
@@ -271,7 +280,7 @@ impl ProxyView {
         // Each link is looked up once, and each service is added once.
         while let Some(link) = links.pop() {
             for link in link.counterparts().into_iter().filter(|it| asked.insert(it.clone())) {
-                // Any user of a name is enough.
+                // One user of a name is enough to show that its definition is in use.
                 let most = if matches!(link, CrossStackLink::Uses(..)) { 1 } else { MAX_HOLDERS };
                 let linked = stack.neighborhood().services(link).take(most);
                 for other in linked.filter(|it| taken.insert(stack_and_service(*it))) {
@@ -290,18 +299,21 @@ impl ProxyView {
         self.add_decoded(&member, labels, stack);
     }
 
-    /// Builds the table for the labels of the containers of one stack.
+    /// Builds what a Traefik with the Docker provider makes of the container labels of a stack, which are those outside
+    /// `deploy`.
     pub(super) fn of_containers(seen: VisibleProxy, stack: &Stack) -> Self {
         let mut view =
             Self { visible_proxy: Some(seen), level: LabelLevel::Container, ..Self::default() };
         for service in stack.services.iter().filter(|it| !it.labels.is_empty()) {
             let mut labels = service.labels.clone();
+            // Only the Swarm provider reads these.
             labels.retain(|it| !it.name.starts_with("traefik.swarm."));
             view.add(
                 &LabeledService { labels: &labels, ..LabeledService::of(service, None) },
                 stack,
             );
         }
+        // This view needs the proxy's files only to resolve the names in labels.
         if !view.entries.is_empty() {
             view.add_files();
         }
