@@ -69,7 +69,8 @@ impl DeployMethod {
     }
 }
 
-/// Keeps the added labels of a service, its containers and its volumes.
+/// Copies the labels that a deploy tool has added to the running service `old` into its new spec, so that they don't
+/// look removed. That includes the labels of its containers and volumes.
 fn keep_service_labels(
     service: &mut ServiceSpec,
     old: &ServiceSpec,

@@ -73,7 +73,10 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     stack
 }
 
-/// Returns the unknown inputs with only those placeholders that are in the mappings or in the other `files`.
+/// Returns what is unknown about a deploy, without the placeholders that occur only in other tasks of the `playbook`.
+///
+/// A placeholder is a text that is replaced before the deploy. It concerns this stack only if it is in one of the
+/// `inline` mappings under `compose`, or in the stack's other `files`.
 fn without_marks_of_other_tasks(
     inline: &InlineMappings,
     playbook: &Node,
@@ -88,6 +91,7 @@ fn without_marks_of_other_tasks(
         mappings.iter().any(|it| contains_text(it, mark))
             || files.iter().any(|it| sources.get(*it).text.contains(mark))
     });
+    // With no placeholder left, the stack is not a template.
     unknown.is_template &= !unknown.substitution_markers.is_empty();
     unknown
 }
@@ -118,17 +122,20 @@ fn can_be_collection(key: &str, node: &Node) -> bool {
     node.as_text().is_some_and(|it| is_whole(it.trim())) && key != "image"
 }
 
-/// Applies what Ansible does to a mapping. Jinja expressions become variables that only the deploy knows,
-/// and entries that consist of one expression are left out, because even their type is unknown.
+/// Imitates what Ansible does to a stack that is written inline in the playbook `source`. Jinja expressions become
+/// variables that only the deploy knows, whose names are added to `given`.
 fn render(node: &mut Node, source: &str, given: &mut DeployTimeVariables) {
     match &mut node.value {
         Value::Map(map) => {
+            // Leave out an entry whose key is unknown, or whose whole value is an expression that may yield a list or a
+            // mapping, as in `ports: "{{ ports }}"`.
             map.entries.retain(|entry| {
                 !entry.key.text.contains("{{") && !can_be_collection(&entry.key.text, &entry.node)
             });
             map.entries.iter_mut().for_each(|it| render(&mut it.node, source, given));
         }
         Value::List(items) => items.iter_mut().for_each(|it| render(it, source, given)),
+        // Between `{% raw %}` and `{% endraw %}`, braces are not Jinja's, as in Swarm's `{{.Task.Slot}}`.
         Value::Text(text) if text.contains("{{") && !text.contains("{% raw") => {
             let text = replace_expressions(text, given);
             tree::set_text(node, text);
@@ -143,7 +150,8 @@ fn render(node: &mut Node, source: &str, given: &mut DeployTimeVariables) {
     }
 }
 
-/// Replaces each `{{ name }}` with `${name}`, and adds the name to `given`.
+/// Replaces each Jinja expression with a variable, and adds its name to `given`. The name is the first word of the
+/// expression, so `{{ tag | default('1') }}` becomes `${tag}`.
 fn replace_expressions(text: &str, given: &mut DeployTimeVariables) -> String {
     let mut replaced = String::new();
     let mut rest = text;

@@ -51,14 +51,19 @@ impl ComposeMerger<'_> {
 
         match (&mut base.value, later.value) {
             (Value::Map(base), Value::Map(later)) => self.merge_entries(base, later),
+            // Lists are joined, except for keys such as `command`, which a later file replaces.
             (Value::List(base), Value::List(later)) if !REPLACED.contains(&key) => {
                 *base = unique(key, std::mem::take(base).into_iter().chain(later));
             }
+            // A key without a value, such as a bare `ports:`, adds nothing.
             (Value::Map(_) | Value::List(_), Value::Null) if !REPLACED.contains(&key) => {}
+            // The later value wins. `alone` applies the tags such as `!reset` inside it.
             (_, value) => *base = self.alone(key, Node::new(value, later.place)),
         }
     }
 
+    /// Merges the entries of a mapping in a `later` Compose file into `base`. The tag `!reset` removes an entry, and
+    /// `!override` replaces it without merging.
     fn merge_entries(&self, base: &mut Map, later: Map) {
         let entries = std::mem::take(&mut base.entries).into_iter();
         let mut entries: IndexMap<_, _> = entries.map(|it| (it.key.text.clone(), it)).collect();
@@ -70,6 +75,7 @@ impl ComposeMerger<'_> {
                     self.merge(&key.text, &mut earlier.node, node);
                 }
                 _ => {
+                    // There is nothing to merge with, but the tags inside the value still apply.
                     let node = self.alone(&key.text, node);
                     entries.insert(key.text.clone(), Entry { key, node });
                 }
@@ -113,7 +119,8 @@ pub(super) fn hosts_to_list(node: &mut Node) {
     node.value = Value::List(items.collect());
 }
 
-/// Returns the part of a list item by which a later item replaces it.
+/// Returns what identifies an item of the list `key` when Compose files are merged, such as the target of a mount or
+/// the name of a variable. A later item with the same identity replaces it. One without an identity always stays.
 fn identity(key: &str, item: &Node) -> Option<String> {
     let field = |name: &str| item.get(name).and_then(tree::scalar_text);
     let Some(text) = tree::scalar_text(item) else {
@@ -121,6 +128,7 @@ fn identity(key: &str, item: &Node) -> Option<String> {
             "volumes" => field("target").map(|it| it.trim_end_matches('/').to_owned()),
             "secrets" | "configs" => field("target").or_else(|| field("source")),
             "env_file" => field("path"),
+            // Spell a TCP port in the short syntax, so that it matches `"80:80"` and `"80:80/tcp"`.
             "ports" if field("protocol").is_none_or(|it| it == "tcp") => {
                 let address = field("host_ip").map_or_default(|it| it + ":");
                 Some(format!("{address}{}:{}", field("published")?, field("target")?))

@@ -159,14 +159,18 @@ fn read_project(
     project::load(sources, &request)
 }
 
-/// Returns the environment with the variables of included projects, and the name of the project.
+/// Returns the `outer` environment with what Compose adds to it: the variables from the env files of included projects,
+/// and `COMPOSE_PROJECT_NAME`.
 fn with_variables(
     outer: &Environment,
     project: &ComposeProject,
     is_name_unknown: bool,
 ) -> Environment {
     let mut added = project.variables.clone();
+    // Register the added variables, so that the secrets among them are masked in all output.
     stream::add_stack("", &Environment::from(added.clone()), &Sources::default());
+    // `given` has the variables that only the deploy knows. If an env file that Git ignores is missing, it may set any,
+    // unless this is the machine that deploys (`is_strict`).
     let mut given = DeployTimeVariables::clone(outer.given());
     given.others |= project.lacks_variables && !outer.unknown().is_strict;
     if is_name_unknown {
@@ -177,7 +181,10 @@ fn with_variables(
     outer.clone().with_defaults(&added).with(given)
 }
 
-/// Makes the stack partial if a part of the project is not known, or else reports what Compose refuses.
+/// Handles the parts of a Compose project that could not be read, such as a missing `include`.
+///
+/// If one of them may exist at the deploy, the stack is marked as only partly known. Otherwise, Compose certainly
+/// refuses the project, and the first reason is reported.
 fn report_given_up(given_up: &[SkippedProjectPart], stack: &mut Stack) {
     if let Some(partial) = given_up.iter().find_map(|it| it.partial.clone()) {
         Arc::make_mut(&mut stack.unknown).partial.get_or_insert(partial);
@@ -187,6 +194,7 @@ fn report_given_up(given_up: &[SkippedProjectPart], stack: &mut Stack) {
             repeats_value: false,
             help: Some("correct it; Compose refuses the project, and prints nothing".into()),
             related: None,
+            // This is Docker's error for the empty input that it then gets.
             docker: "top-level object must be a mapping".into(),
             repair: None,
         };

@@ -54,9 +54,13 @@ pub(crate) fn object_name(target: &str) -> Option<String> {
     (!name.is_empty()).then(|| name.to_owned())
 }
 
-/// Returns the tracked files without secrets that a stack mounts read-only, each with the `mode` of its config.
+/// Returns the bind-mounted files that a config can replace, each with the `mode` that it then needs.
+///
+/// A config is read-only and readable through the API, and every checkout needs its file. So the mount must be
+/// read-only, and the file must be tracked by Git and hold no secret.
 pub(crate) fn possible_configs(stack: &Stack, disk: &dyn Files) -> BTreeMap<String, Option<u32>> {
-    // Files such as `/etc/localtime` belong to the node, and are not looked at.
+    // Files such as `/etc/localtime` belong to the node. Only look at those below the same top-level directory as the
+    // stack, such as `/home`, which is a path's first two components.
     let top: Vec<_> = Path::new(&stack.working_dir).components().take(2).collect();
     let may_be_in_repository =
         |path: &&str| Path::new(path).components().take(top.len()).eq(top.iter().copied());

@@ -19,9 +19,12 @@ const NOT_EMPTIED: ConversionTopic = (
 );
 
 impl ComposeConverter<'_, '_> {
+    /// Translates `entrypoint`, `command` and `healthcheck`, so that Docker runs what Compose would.
     pub(super) fn commands(&mut self, service: &mut Node) {
         for key in ["entrypoint", "command"] {
             let Some(node) = tree::get_mut(service, &[key]) else { continue };
+            // Only a string needs care, because Compose and Docker split it differently. Of `migrate && serve`, Compose
+            // runs just `migrate`, and the user is told that the rest is cut off.
             let Some(line) = node.as_text() else { continue };
             let (words, is_cut) = as_compose_splits(line);
             if is_cut {
@@ -36,12 +39,14 @@ impl ComposeConverter<'_, '_> {
         self.health_check(service);
     }
 
-    /// Handles an `entrypoint` or `command` that is empty, for which Docker takes the image's.
+    /// Translates an empty `entrypoint` or `command`. For Compose, it clears the image's default, but Docker treats it
+    /// as unset.
     fn emptied_commands(&mut self, service: &mut Node) {
         let is_empty =
             |it: &Node| it.as_text() == Some("") || it.as_list().is_some_and(<[_]>::is_empty);
 
         if let Some(span) = service.get("entrypoint").filter(|it| is_empty(it)).map(Node::span) {
+            // With no entrypoint, the command is the whole command line. As `entrypoint`, it has the same effect.
             if let Some(command) =
                 tree::remove(service, "command").filter(|it| !nodes::is_blank(&it.node))
             {
@@ -57,6 +62,7 @@ impl ComposeConverter<'_, '_> {
         } else if let Some(command) = service.get("command").filter(|it| is_empty(it))
             && service.get("entrypoint").is_none_or(Node::is_null)
         {
+            // This only matters without an `entrypoint`, because setting one discards the image's command anyway.
             self.note_decision_needed("command", command.span(), "", NOT_EMPTIED);
         }
     }

@@ -212,10 +212,15 @@ impl<'a, 'r> ComposeConverter<'a, 'r> {
         Ok(source)
     }
 
-    /// Adds a file to the directory next to the stack file. Returns its path for the stack file.
+    /// Plans a new file in the directory next to the stack file, such as `stack.files`. Returns the path by which the
+    /// stack file refers to it.
+    ///
+    /// `wanted` is its name, which gets a number if a file with another text has it. `is_private` marks a file that may
+    /// hold passwords.
     pub(super) fn add_file(&mut self, wanted: &str, text: String, is_private: bool) -> String {
         let directory = self.request.output.with_extension("files");
         let is_safe = |it: char| it.is_ascii_alphanumeric() || "_-.".contains(it);
+        // Avoid a hidden file, and characters such as `/`.
         let wanted = wanted.trim_start_matches('.').replace(|it| !is_safe(it), "_");
         let known = |name: &str| self.files.iter().find(|it| it.path == directory.join(name));
         let is_taken =
@@ -227,13 +232,17 @@ impl<'a, 'r> ComposeConverter<'a, 'r> {
         if known(&name).is_none() {
             self.files.push(NewFile { shown: self.shown(&path), path, text, is_private });
         }
+        // The text may come from a Compose file that Git ignores, so Git must ignore this file too.
         if self.has_ignored_text {
             self.ignored.insert(name);
         }
         written
     }
 
+    /// Ends the conversion, and returns the files to write with the notes and commands for the user. `text` is the
+    /// content of the stack file.
     pub(super) fn finish(mut self, text: String) -> Conversion {
+        // New files with text from a file that Git ignores get a `.gitignore`, so that they aren't committed.
         if !self.ignored.is_empty() {
             let path = self.request.output.with_extension("files").join(".gitignore");
             let text = self.ignored.iter().flat_map(|it| ["/", it, "\n"]).collect();

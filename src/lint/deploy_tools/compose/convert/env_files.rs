@@ -114,7 +114,10 @@ impl ComposeConverter<'_, '_> {
         Ok(())
     }
 
-    /// Writes variables into the stack file, and notes whether that gives it a password.
+    /// Adds the `lines` that Docker's env files can't express to a service's `environment`.
+    ///
+    /// If that puts a password into the stack file, `has_password` is set, so that the file is written as private.
+    /// `known` has the variables of the service's env files, whose values may have been inlined into the lines.
     fn move_to_environment(
         &mut self,
         service: &mut Node,
@@ -126,6 +129,7 @@ impl ComposeConverter<'_, '_> {
             let has_password = |(name, value): (&String, &String)| {
                 secret::in_variable(name, value).into_iter().any(|it| text.contains(&value[it]))
             };
+            // A value of several lines, such as a private key, is treated as a password too.
             self.has_password |= text.contains('\n') || known.iter().any(has_password);
 
             nodes::add_pair(service, "environment", &name, &text, span);
@@ -294,8 +298,12 @@ impl ComposeConverter<'_, '_> {
         Ok(())
     }
 
-    /// Turns a mapping back into a list if a merge has made keys of items with variables, since keys have none.
+    /// Turns `labels` or `environment` back into a list if one of its names has a variable.
+    ///
+    /// Merging files can turn the item `- app.${NAME}.port=80` into an entry of a mapping. Variables are not replaced
+    /// in keys, so it only works as an item.
     fn keep_variables_in_names(&self, pairs: &mut Node) {
+        // A key that was made from an item still points at the whole `NAME=value` in the source.
         let was_item = |key: &swarm_plan_core::yaml::Key| {
             let written = self.sources.get(key.span.source).text.get(key.span.range());
             key.text.contains('$') && written.is_some_and(|it| it.contains('='))
@@ -306,6 +314,7 @@ impl ComposeConverter<'_, '_> {
 
         let items = tree::entries(pairs).iter().map(|entry| {
             let key = &entry.key;
+            // In any other key, a `$` is literal, and must stay so in the list.
             let name = if was_item(key) { key.text.clone() } else { template::escape(&key.text) };
             let value = tree::scalar_text(&entry.node).map(|it| format!("={it}"));
             nodes::text(name + &value.unwrap_or_default(), key.span)

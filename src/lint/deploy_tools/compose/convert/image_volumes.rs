@@ -28,6 +28,7 @@ impl ComposeConverter<'_, '_> {
         let build = service.get("build")?;
         let setting = |key| Some(self.value(build.get(key))).filter(|it| !it.is_empty());
         let text = setting("dockerfile_inline").or_else(|| {
+            // `build` can be just the path of the context, as in `build: ./api`.
             let context = self.resolve(&self.value(build.get("context").or(Some(build))));
             let path = context.join(setting("dockerfile").as_deref().unwrap_or("Dockerfile"));
             self.request.disk.size(&path).ok().filter(|it| *it <= MAX_DOCKERFILE)?;
@@ -40,7 +41,11 @@ impl ComposeConverter<'_, '_> {
         )
     }
 
-    /// Reports each data directory of the image at which a translated service mounts nothing.
+    /// Adds a note for each directory in which a service's image keeps data, but where the service mounts nothing. Each
+    /// new task would start without that data.
+    ///
+    /// `built` has the `FROM` and the `VOLUME` paths of the service's Dockerfile. Other paths come from our table of
+    /// well-known images.
     pub(super) fn image_volumes(&mut self, service: &Node, built: Option<ImageConfig>) {
         let Some(image) = service.get("image") else { return };
         let mounts = tree::items(service.get("volumes")).iter();
@@ -53,10 +58,12 @@ impl ComposeConverter<'_, '_> {
             .map(|it| (it.trim_end_matches('/'), ConversionNoteKind::Decision))
             .collect();
         paths.extend(self.known_data(&name, service, &targets));
+        // If the Dockerfile and the table name the same path, the Dockerfile's note stays, because the sort is stable.
         paths.sort_by_key(|(path, _)| *path);
         paths.dedup_by_key(|(path, _)| *path);
 
         for (path, kind) in paths {
+            // A new task doesn't need the content of a transient directory such as `/var/cache`.
             if !is_mounted(path, &targets) && !is_transient(path) {
                 self.note(kind, "image", image.span(), path, IMAGE_VOLUME);
             }

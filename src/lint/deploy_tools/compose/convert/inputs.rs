@@ -150,8 +150,10 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
-    /// Returns whether the text of a Compose file may move into the stack file. Fails if it may not, and
-    /// the project cannot do without it.
+    /// Returns whether the text of a Compose file may be copied into the stack file. A file that Git ignores can have
+    /// secrets, so that is only allowed if Git ignores the stack file too.
+    ///
+    /// Otherwise, an override file is left out with a note. Any other file is essential, so the conversion fails.
     fn may_copy(&mut self, source: SourceId) -> Result<bool, InvalidProject> {
         let name = &self.sources.get(source).name;
         let disk = self.request.disk;
@@ -173,7 +175,11 @@ impl ComposeConverter<'_, '_> {
         Err(InvalidProject { span: None, message })
     }
 
-    /// Returns the Compose files, at least one. `exported` has the variables of the process.
+    /// Returns the Compose files, at least one, as Compose finds them: from the command line, else from `COMPOSE_FILE`,
+    /// else by their default names.
+    ///
+    /// Env files can set `COMPOSE_FILE`, so they are read here. They don't override `exported`, the variables of the
+    /// process.
     fn find_files(&mut self, exported: &ComposeVariables) -> Result<Vec<PathBuf>, InvalidProject> {
         let here = self.request.directory.clone();
         let mut files = self.request.files.clone();

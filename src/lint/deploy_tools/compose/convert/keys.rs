@@ -95,10 +95,12 @@ impl ComposeConverter<'_, '_> {
         path.get(2).copied().unwrap_or_default()
     }
 
-    /// Translates the node at `path` and all below it. Drops repeated items where Docker wants them unique.
+    /// Adapts the node at `path`, and all below it, to Docker's schema: removes the keys that Swarm lacks, converts the
+    /// types of scalars, and drops repeated items where Docker wants them unique.
     fn visit(&mut self, node: &mut Node, path: &[&str]) -> Result<(), InvalidProject> {
         let shapes = keys::shapes(path, NEWEST);
         match &mut node.value {
+            // The schema says nothing about this path, as below an `x-` key.
             _ if shapes.is_empty() => {}
             Value::List(items) => {
                 let is_set = shapes.iter().any(|it| matches!(it, Shape::List { unique: true, .. }));
@@ -111,6 +113,7 @@ impl ComposeConverter<'_, '_> {
             }
             Value::Map(map) => {
                 for mut entry in std::mem::take(&mut map.entries) {
+                    // `entry` adapts the entry, and returns whether it stays.
                     if self.entry(&mut entry, path, &shapes)? {
                         map.entries.push(entry);
                     }
@@ -254,18 +257,21 @@ impl ComposeConverter<'_, '_> {
     }
 }
 
-/// Whether Docker takes a scalar of this type at `path`.
+/// Whether Docker accepts the type of a scalar at `path`, where its schema allows these `shapes`.
 fn is_accepted(value: &Value, path: &[&str], shapes: &[&Shape]) -> bool {
     match value {
         Value::Text(text) => {
-            takes(shapes, Type::Text)
-                || (!template::names_in(text).is_empty()
-                    && Cast::for_path(&path.join(".")).is_some())
+            // At some paths, Docker converts a text after it has replaced the variables, as in `replicas: ${COUNT}`.
+            let is_cast = || {
+                !template::names_in(text).is_empty() && Cast::for_path(&path.join(".")).is_some()
+            };
+            takes(shapes, Type::Text) || is_cast()
         }
         Value::Bool(_) => takes(shapes, Type::Bool),
         Value::Int(_) | Value::Uint(_) | Value::Float(_) => {
             takes(shapes, Type::Number) || takes(shapes, Type::Integer)
         }
+        // The schema has no type for an unquoted date such as `2024-01-01`.
         Value::Timestamp(_) => false,
         _ => true,
     }

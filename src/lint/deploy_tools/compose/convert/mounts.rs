@@ -110,12 +110,15 @@ impl ComposeConverter<'_, '_> {
         self.memory_mounts(service, targets)
     }
 
-    /// Whether the data of a mount is on one node only. Fails if its volume is not declared.
+    /// Whether the data of a mount is on one node only, so that a task which moves leaves it behind. Fails if `root`
+    /// doesn't declare its volume.
     fn is_local(&self, mount: &Mount, span: Span, root: &Node) -> Result<bool, InvalidProject> {
         let source = self.expand(&mount.source);
         match mount.kind {
             Some(MountType::Bind) => {
                 let path = std::path::Path::new(&source);
+                // A mount of `/` or of a path such as `/var/run/docker.sock` is meant to show whichever node runs the
+                // task.
                 Ok(source != "/" && !ON_EVERY_NODE.iter().any(|it| path.starts_with(it)))
             }
             Some(MountType::Volume) => {
@@ -127,27 +130,29 @@ impl ComposeConverter<'_, '_> {
                 })?;
                 let driver = self.value(volume.get("driver"));
                 let kind = self.value(nodes::get(volume, &["driver_opts", "type"]));
+                // Another driver, or a type such as `nfs`, can be shared storage. `none` and `bind` mount a local path.
                 Ok(matches!(&*driver, "" | "local") && matches!(&*kind, "" | "none" | "bind"))
             }
             _ => Ok(false),
         }
     }
 
-    /// Adds a step for the source of a bind mount that is missing, unless its name suggests a file.
+    /// Adds `mkdir -p` to the steps before the deploy if the source of a bind mount is a missing directory. Compose
+    /// would create it, but Swarm doesn't.
     fn create_directory(&mut self, mount: &Mount) {
         let path = self.resolve(&mount.source);
         let size = self.request.disk.size(&path);
         let is_missing = size.is_err_and(|it| it.kind() == std::io::ErrorKind::NotFound);
         let name = path.file_name().unwrap_or_default().to_string_lossy();
+        // A dot suggests a file, except in `conf.d` or with a `/` at the end.
         let is_file = name.contains('.')
             && !mount.source.ends_with('/')
             && path.extension().is_none_or(|it| it != "d");
 
-        if mount.kind == Some(MountType::Bind)
-            && is_missing
-            && !is_file
-            && !mount.source.contains(['$', ':'])
-        {
+        // A step must not have the value of a variable, and a colon indicates a Windows path.
+        let is_plain_path = !mount.source.contains(['$', ':']);
+
+        if mount.kind == Some(MountType::Bind) && is_missing && !is_file && is_plain_path {
             let is_absolute = mount.source.starts_with(['/', '~']);
             let shown = if is_absolute { path.display().to_string() } else { self.shown(&path) };
             self.steps.insert(SetupStep::Directory(shown));

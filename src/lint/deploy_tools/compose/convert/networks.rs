@@ -43,10 +43,12 @@ const HOST_GATEWAY: ConversionTopic = (
 );
 
 impl ComposeConverter<'_, '_> {
-    /// Returns the other names of services, each with the place of the service's own name.
+    /// Returns the network aliases that services need to stay reachable, such as `database` for `links: [db:database]`.
+    /// Each comes with the span of its service's name, which still identifies the service after a rename.
     pub(super) fn links(&self, services: &Node) -> Vec<(Span, Node)> {
         let mut aliases = Vec::new();
         for service in tree::entries(services) {
+            // A service with a dot in its name gets renamed, so its old name becomes an alias.
             if service.key.text.contains('.') {
                 aliases.push((service.key.span, nodes::text(&service.key.text, service.key.span)));
             }
@@ -81,13 +83,14 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
-    /// Returns the old and the new names.
+    /// Replaces the dots in the keys of a `section`, such as `services`, with dashes. Returns the old and the new keys.
     fn rename_in(&mut self, section: &str, objects: &mut Node) -> Vec<(String, String)> {
         let mut renamed = Vec::new();
         for index in 0..tree::entries(objects).len() {
             let object = &tree::entries(objects)[index];
             let old = object.key.text.clone();
             let span = object.key.span;
+            // The key isn't used for the name of a new object if there is a `name`, or if the object is external.
             if old.contains('.')
                 && object.node.get("name").is_none()
                 && !self.is_external(&object.node)
@@ -253,6 +256,8 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
+    /// Rewrites the forms of `extra_hosts` that only Compose accepts: a list of addresses for one host, and
+    /// `db=10.0.0.5` for `db:10.0.0.5`. It also asks the user to review `host-gateway`, which depends on the Engine.
     fn extra_hosts(&mut self, service: &mut Node) {
         let Some(hosts) = tree::get_mut(service, &["extra_hosts"]) else { return };
         if tree::entries(hosts).iter().any(|it| it.node.as_list().is_some()) {
@@ -275,16 +280,21 @@ impl ComposeConverter<'_, '_> {
         });
     }
 
-    /// Translates the top-level `networks`.
+    /// Translates the top-level `networks`, and adds a step that creates each external one in the swarm.
     pub(super) fn networks(&mut self, root: &mut Node) {
         for entry in tree::get_mut(root, &["networks"]).into_iter().flat_map(tree::entries_mut) {
             self.enter(&["networks", &entry.key.text]);
             let network = &mut entry.node;
+            // An external network that Compose used is local, so a swarm can't use it. `host` is the exception.
             if self.is_external(network) && self.value(network.get("name")) != "host" {
                 self.note_decision_needed("external", entry.key.span, "", EXTERNAL);
-                let old = nodes::get(network, &["external", "name"]);
-                let name =
-                    network.get("name").or(old).and_then(Node::as_text).unwrap_or(&entry.key.text);
+                let legacy_name = nodes::get(network, &["external", "name"]);
+                let name = network
+                    .get("name")
+                    .or(legacy_name)
+                    .and_then(Node::as_text)
+                    .unwrap_or(&entry.key.text);
+                // A step must not have the value of a variable, and Docker's own networks can't be created.
                 if !name.contains('$') && !BUILT_IN_NETWORKS.contains(&name) {
                     self.steps.insert(SetupStep::Network(name.to_owned()));
                 }
@@ -323,6 +333,8 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
+    /// Removes `enable_ipv4`, `enable_ipv6` and the IPv6 subnets from a network, because a stack file can't choose the
+    /// IP version. The user must review that, unless the key had its default.
     fn address_families(&mut self, network: &mut Node) {
         for (key, default) in [("enable_ipv4", "true"), ("enable_ipv6", "false")] {
             let Some(entry) = tree::remove(network, key) else { continue };
@@ -339,9 +351,9 @@ impl ComposeConverter<'_, '_> {
 
         let Some(ipam) = tree::get_mut(network, &["ipam"]) else { return };
         let pools = tree::items(ipam.get("config")).iter().cloned();
-        let (dropped, kept): (Vec<_>, Vec<_>) =
+        let (ipv6_pools, kept): (Vec<_>, Vec<_>) =
             pools.partition(|it| self.value(it.get("subnet")).contains(':'));
-        for pool in dropped {
+        for pool in ipv6_pools {
             self.note_decision_needed("ipam", pool.span(), "", ADDRESS_FAMILY);
         }
         nodes::set_items(ipam, "config", kept);

@@ -42,7 +42,8 @@ fn references<'n>(service: &'n Node, section: &str) -> Vec<(&'n str, Span)> {
 }
 
 impl ComposeConverter<'_, '_> {
-    /// Removes what only the services in `left_out` use. Docker would create it, or miss its file.
+    /// Removes the networks, configs and secrets that only the services in `left_out` use, such as those of inactive
+    /// profiles. Docker would still create them, or fail because a file is missing.
     pub(super) fn remove_orphans(&mut self, root: &mut Node, services: &Node, left_out: &[Entry]) {
         for section in ["networks", "configs", "secrets"] {
             let Some(objects) = tree::get_mut(root, &[section]) else { continue };
@@ -63,7 +64,8 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
-    /// Whether none of `services` uses an object, and either one in `left_out` does or its file is missing.
+    /// Whether a network, config or secret is to be removed: none of the remaining `services` uses it, and either a
+    /// service in `left_out` did, or its file is missing, which would fail the deploy.
     fn is_orphan(
         &self,
         object: &Entry,
@@ -73,6 +75,7 @@ impl ComposeConverter<'_, '_> {
     ) -> bool {
         let name = object.key.text.as_str();
         let uses = |service: &Entry| self.may_use(&service.node, section, name);
+        // A service uses the network `default` without naming it.
         if name == "default" || tree::entries(services).iter().any(uses) {
             return false;
         }
@@ -130,7 +133,10 @@ impl ComposeConverter<'_, '_> {
         Ok(())
     }
 
-    /// Returns the name of each object that a service uses, with that of the service.
+    /// Returns a pair of an object's name and a service's name for each use of a config or secret. Fails if `root`
+    /// doesn't declare the object.
+    ///
+    /// `section` is `configs` or `secrets`, and `word` is its singular for the message.
     fn users<'s>(
         &self,
         root: &Node,

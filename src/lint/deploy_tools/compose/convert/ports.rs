@@ -131,12 +131,14 @@ impl ComposeConverter<'_, '_> {
         Port { address, published, target, protocol }
     }
 
-    /// Turns a port into the long form.
+    /// Rewrites an `item` such as `"80:80"` in the long syntax, with the values in `port`. One that has that syntax
+    /// already stays as it is.
     fn lengthen(&mut self, item: &mut Node, port: &Port) {
         if item.as_map().is_some() {
             return;
         }
 
+        // `port` has the present values of the item's variables, so tell the user that they are written out.
         self.fixed("ports", item);
         item.value = Value::Null;
         for (key, value) in

@@ -243,16 +243,18 @@ impl ComposeConverter<'_, '_> {
     fn cpu_quota(&mut self, service: &mut Node) {
         let period = tree::remove(service, "cpu_period");
         let Some(quota) = tree::remove(service, "cpu_quota") else { return };
+        // 0 and -1 mean that the key is unset. `fixed` tells the user if a variable is replaced by its value.
         let mut number = |entry: &Entry| {
             self.fixed(&entry.key.text, &entry.node).parse().ok().filter(|it: &f64| *it > 0.0)
         };
         let period = period.as_ref().and_then(&mut number).unwrap_or(CPU_PERIOD);
 
         let path = ["deploy", "resources", "limits", "cpus"];
+        // A limit that is already set wins.
         if let Some(share) = number(&quota)
             && nodes::get(service, &path).is_none()
         {
-            // Docker refuses more digits than a whole number of nanoseconds has.
+            // Docker refuses a value that is no whole number of billionths of a CPU, so round it to six decimals.
             let cpus = (share / period * 1e6).round() / 1e6;
             nodes::set(service, &path, nodes::text(cpus.to_string(), quota.key.span));
         }
@@ -343,6 +345,7 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
+    /// Removes `depends_on`, and tells the user that Swarm starts all services at once.
     pub(super) fn start_order(&mut self, service: &mut Node) {
         let Some(entry) = tree::remove(service, "depends_on") else { return };
         let names: Vec<_> =
@@ -350,6 +353,8 @@ impl ComposeConverter<'_, '_> {
         if names.is_empty() {
             self.note_translation("depends_on", entry.key.span, "an empty `depends_on` is removed");
         } else {
+            // A condition such as `service_healthy` shows that the service relies on the order, which the user must
+            // then review. A plain dependency only gets a remark.
             let waits = |it: &Entry| {
                 !matches!(&*self.value(it.node.get("condition")), "" | "service_started")
             };

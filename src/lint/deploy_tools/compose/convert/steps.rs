@@ -21,7 +21,8 @@ pub(super) enum SetupStep {
 }
 
 impl ComposeConverter<'_, '_> {
-    /// Returns all commands in order. The project stops as late as possible.
+    /// Returns the shell commands that move the project from Compose to a swarm, in order. `docker compose down` comes
+    /// right before the deploy, to keep the downtime short.
     pub(super) fn commands_to_run(&self) -> Vec<String> {
         let request = &self.request;
         let compose = self.compose_command();
@@ -82,7 +83,8 @@ impl ComposeConverter<'_, '_> {
 }
 
 impl SetupStep {
-    /// Returns the shell command. `with_variables` precedes one that needs those of the project.
+    /// Returns the shell command for this step. `compose` is `docker compose` with the project's options, and
+    /// `with_variables` is a prefix that exports the variables of its env files.
     fn command(&self, compose: &SuggestedCommand, with_variables: &str) -> String {
         match self {
             Self::Build => format!("{compose} build"),
@@ -101,6 +103,7 @@ impl SetupStep {
             }
             Self::Plain(command) => command.clone(),
             Self::Piped { variable, into } => {
+                // An inner shell expands the variable, because the user's own shell may not have it.
                 let print = SuggestedCommand::local("sh")
                     .option("-c", &format!("printf %s \"${variable}\""));
                 format!("{with_variables}{print} | {into}")

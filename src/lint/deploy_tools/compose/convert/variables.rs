@@ -41,13 +41,15 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
-    /// Translates the variables of the whole tree.
+    /// Rewrites every `${…}` in the tree into a form that Docker reads, and records in `used` the variables that the
+    /// deploy needs.
     pub(super) fn variables(&mut self, root: &mut Node) {
+        // `environment: [TOKEN]` needs a variable too, without any `$`.
         self.used.extend(project::passed_names(root).into_iter().map(|(name, _)| name));
 
         for section in tree::entries_mut(root) {
             if section.key.text.starts_with("x-") {
-                // What a service takes from here is reported for that service.
+                // Discard the notes for this section. What a service takes from it is reported for that service.
                 let count = self.notes.len();
                 tree::for_each_scalar(&mut section.node, &mut |it| self.scalar("", it, false));
                 self.notes.truncate(count);
@@ -58,6 +60,7 @@ impl ComposeConverter<'_, '_> {
                 self.enter(&[&section.key.text, &object.key.text]);
                 for entry in tree::entries_mut(&mut object.node) {
                     let key = entry.key.text.as_str();
+                    // Swarm reads `{{` in these settings as a Go template, so it must be escaped.
                     let is_templated = section.key.text == "services" && TEMPLATED.contains(&key);
                     tree::for_each_scalar(&mut entry.node, &mut |it| {
                         self.scalar(key, it, is_templated);
@@ -117,18 +120,24 @@ impl<'t> Writer<'_, 't> {
         self.joined(parts, false)
     }
 
-    /// `is_nested` says that unknown text follows, so that every name needs its braces.
+    /// Writes the literal and variable `parts` of a Compose value in Docker's syntax. `$NAME` stays without braces
+    /// where Docker reads it the same way.
+    ///
+    /// `is_nested` says that the result goes into a longer value, so that every name needs its braces.
     fn joined(&mut self, parts: &[InterpolationPart<'t>], is_nested: bool) -> String {
         let mut written = String::new();
         for (index, part) in parts.iter().enumerate() {
             let can_omit_braces = |next: &str| {
+                // An empty text is either the end of the value, or precedes another `$`, whose replacement could
+                // continue the name.
                 let is_last_part = index + 2 == parts.len();
-                // Docker reads an operator also after a name without braces.
+                // Docker would take `$A-x` for a variable with a default, even without braces.
                 let looks_like_operator = next.trim_start_matches(':').starts_with(['-', '?']);
                 !is_nested && (!next.is_empty() || is_last_part) && !looks_like_operator
             };
             let text = match (part, parts.get(index + 1)) {
                 (InterpolationPart::Text(text), _) => template::escape(text),
+                // `COMPOSE_PROJECT_NAME` needs braces for a default, because only Compose sets it.
                 (InterpolationPart::Variable(it), Some(InterpolationPart::Text(next)))
                     if !it.is_braced && it.name != PROJECT && can_omit_braces(next) =>
                 {

@@ -136,25 +136,31 @@ impl ComposeConverter<'_, '_> {
         self.jobs.len() + self.kept_mounts.len() > known
     }
 
-    /// Makes a note of each difference that the rules have found.
+    /// Turns the findings of `check` about the new stack file into notes for the user, if they show a difference
+    /// between Compose and a swarm.
     pub(super) fn report(&mut self, findings: Vec<Located>) {
         for Located { finding, path, span } in findings {
             let path: Vec<&str> = path.iter().map(String::as_str).collect();
+            // In `services.web.ports`, the first two keys name the object, and the third is the key of the note.
+            let object = &path[..path.len().min(2)];
             if finding.kind == DraftFindingKind::Difference {
-                self.enter(&path[..path.len().min(2)]);
+                self.enter(object);
                 let message = format!("`check` reports `{}`: {}", finding.rule, finding.summary);
                 let help = finding.help.as_deref().unwrap_or("run `swarm-plan check` for details");
                 let key = path.get(2).copied().unwrap_or_default();
                 self.note(ConversionNoteKind::Decision, key, span, "", (&message, help));
             } else if finding.kind == DraftFindingKind::ContainerRoutes {
-                self.enter(&path[..path.len().min(2)]);
+                self.enter(object);
                 self.remark("labels", span, ONE_NODE);
             }
         }
     }
 }
 
-/// Finds the place in `root` of a finding in `written`, which has the same value.
+/// Traces a `finding` in the new stack file back to the user's Compose files.
+///
+/// `written` is the parsed stack file, and `root` the same tree with the spans of the Compose files. If the exact place
+/// can't be found, the name of the service stands in, or else the start of the file.
 fn locate(finding: DraftFinding, written: &Node, root: &Node) -> Located {
     let mut path: Vec<String> =
         finding.service.iter().flat_map(|it| ["services".to_owned(), it.clone()]).collect();

@@ -16,7 +16,11 @@ struct Outcomes<'n> {
     users: BTreeMap<Span, Vec<&'n Node>>,
 }
 
-/// Gives each part of an `x-` section of `new` the value on which all of its users agree.
+/// Applies the translations of services and other objects to the `x-` sections that they share through YAML aliases, so
+/// that the aliases can stay. `old` is the first Compose file, and `new` the translated tree.
+///
+/// For example, if all services with `<<: *defaults` have turned its `mem_limit` into the same `deploy`, then
+/// `x-defaults` gets that `deploy` too.
 pub(super) fn translate_extensions(old: &Node, new: &mut Node) {
     let translated = new.clone();
     let mut outcomes = Outcomes::default();
@@ -36,6 +40,10 @@ pub(super) fn translate_extensions(old: &Node, new: &mut Node) {
 }
 
 impl<'n> Outcomes<'n> {
+    /// Records what each part of the node `old` has become in its translation `new`. The parts are identified by their
+    /// spans, which for a shared part lie in its `x-` section.
+    ///
+    /// `via` marks a value that comes through an alias, or a key that comes through `<<`.
     fn collect(&mut self, old: &Node, new: &'n Node) {
         if old.place.via.is_some() {
             self.values.entry(old.span()).or_default().push(Some(new));
@@ -56,7 +64,9 @@ impl<'n> Outcomes<'n> {
         }
     }
 
+    /// Rewrites a `node` of an `x-` section with the translations on which all objects that use it agree.
     fn apply(&self, node: &mut Node) {
+        // The node is used as a whole, as in `logging: *logging`.
         if let [Some(value)] = agreed(self.values.get(&node.span())) {
             *node = (*value).clone();
             return;
@@ -65,8 +75,10 @@ impl<'n> Outcomes<'n> {
         let derived = self.derived(node);
         tree::retain(node, |entry| {
             match agreed(self.keys.get(&entry.key.span)) {
+                // The translation has removed this key from every object that uses it.
                 [None] => return false,
                 [Some(value)] => entry.node = (*value).clone(),
+                // The objects disagree or there are none, but they may agree on a part of the value.
                 _ => self.apply(&mut entry.node),
             }
             true
@@ -77,10 +89,12 @@ impl<'n> Outcomes<'n> {
         }
     }
 
-    /// Returns the new entries that all users of a mapping got from its keys, such as `deploy` from `mem_limit`.
+    /// Returns the entries to add to a shared `mapping`, because all objects that merge it with `<<` got them from its
+    /// keys. An example is the `deploy` that `mem_limit` becomes.
     fn derived(&self, mapping: &Node) -> Vec<Entry> {
         let users = tree::entries(mapping).iter().filter_map(|it| self.users.get(&it.key.span));
         let users: Vec<&Node> = users.flatten().copied().collect();
+        // A new entry has the span of the key that it was made from, which shows whether that is in this mapping.
         let is_shared = |entry: &&Entry| {
             mapping.span().contains(entry.key.span)
                 && mapping.get(&entry.key.text).is_none()

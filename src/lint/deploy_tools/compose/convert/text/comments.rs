@@ -17,7 +17,8 @@ const MAX_QUOTED: usize = 12;
 /// The width in columns at which the text of a comment is wrapped.
 const WIDTH: usize = 88;
 
-/// Adds a comment for each decision above the line that it is about. Equal messages share one comment.
+/// Adds a `# DECIDE:` comment to the stack file `text` for each choice that the user must review, above the line that
+/// it is about. It quotes the original lines. Equal messages for one line share a comment.
 pub(super) fn add_decisions(text: &str, converter: &ComposeConverter) -> String {
     let root = yaml::parse(SourceId::default(), text).root;
     // For each line of the text, the messages above it with the lines that they quote.
@@ -26,11 +27,15 @@ pub(super) fn add_decisions(text: &str, converter: &ComposeConverter) -> String 
         let Some(start) = line_for(text, &root, &note.path) else { continue };
         let here = comments.entry(start).or_default();
 
-        // A line of an env file may hold a password.
+        // Quote only Compose files, because a line of an env file may hold a password.
         let is_quoted = converter.compose_files.contains(&note.span.source);
-        let quoted =
-            if is_quoted { original(note, &text[start..], converter.sources) } else { Vec::new() };
+        let quoted = if is_quoted {
+            lines_to_quote(note, &text[start..], converter.sources)
+        } else {
+            Vec::new()
+        };
         match here.iter_mut().find(|(message, _)| *message == note.message) {
+            // Several notes can be about the same lines, which are quoted once.
             Some((_, lines)) if lines.ends_with(&quoted) => {}
             Some((_, lines)) => lines.extend(quoted),
             None => here.push((&note.message, quoted)),
@@ -69,11 +74,17 @@ pub(super) fn insert(text: &str, comments: BTreeMap<usize, Vec<String>>) -> Stri
     marked + &text[done..]
 }
 
-/// Returns the start of the line of the key at `path`. If it is gone, the first key of its mapping stands in.
+/// Returns the offset of the line in `text` above which a comment about the key at `path` belongs. `root` is the parsed
+/// text.
+///
+/// If the key is gone, the first key of its mapping stands in. If it has no line of its own, the nearest parent with
+/// one does.
 pub(super) fn line_for(text: &str, root: &Node, path: &[String]) -> Option<usize> {
     let mut node = root;
     let mut found = None;
+    // An empty path is about the whole file. It is looked up as a missing key, which gives the first one.
     for name in path.iter().map(String::as_str).chain(path.is_empty().then_some("")) {
+        // What comes through an alias or `<<`, which `via` marks, is written elsewhere.
         let own = || {
             tree::entries(node).iter().filter(|it| it.key.via.is_none() && node.place.via.is_none())
         };
@@ -81,6 +92,7 @@ pub(super) fn line_for(text: &str, root: &Node, path: &[String]) -> Option<usize
         let Some(at) = entry.or_else(|| own().next()).map(|it| it.key.span.start()) else { break };
 
         let start = text[..at].rfind('\n').map_or(0, |it| it + 1);
+        // The key doesn't start its line, as in `deploy: {replicas: 2}`.
         if !text[start..at].trim_start_matches(' ').is_empty() {
             break;
         }
@@ -91,23 +103,27 @@ pub(super) fn line_for(text: &str, root: &Node, path: &[String]) -> Option<usize
     found
 }
 
-/// Returns the lines of the source that a note is about, unless the entry that starts `below` has them.
-fn original(note: &ConversionNote, below: &str, sources: &Sources) -> Vec<String> {
+/// Returns the lines of the Compose file that a `note` is about, to be quoted in a comment. `below` is the text of the
+/// stack file that will follow the comment.
+fn lines_to_quote(note: &ConversionNote, below: &str, sources: &Sources) -> Vec<String> {
     let source = sources.get(note.span.source);
     let first = source.line_of(note.span.start());
     let last = source.line_of(note.span.end().saturating_sub(1)).max(first);
     let line = |number: usize| &source.text[source.line_range(number)];
 
     let indent = |it: &str| it.len() - it.trim_start_matches(' ').len();
+    // The entry below the comment goes on through deeper lines, list items and comments.
     let is_inside = |(index, it): &(usize, &str)| {
         *index == 0 || indent(it) > indent(below) || it.trim_start().starts_with(['-', '#'])
     };
     let mut entry = below.lines().enumerate().take_while(is_inside);
+    // A single line that this entry still has needs no quote.
     if first == last && entry.any(|(_, text)| text.trim() == line(first).trim()) {
         return Vec::new();
     }
 
     let lines =
         (first..=last).map(line).filter(|it| !it.trim_start().starts_with('#')).take(MAX_QUOTED);
+    // Remove the indentation of the first line from all of them.
     lines.map(|it| it[indent(it).min(indent(line(first)))..].to_owned()).collect()
 }

@@ -126,8 +126,10 @@ impl<'a> YamlEditor<'a> {
         Some(())
     }
 
-    /// Divides a mapping among its `own` entries and its merge keys. Returns `None` unless each
-    /// starts a line at `column`.
+    /// Splits the block mapping in the byte range `region` into the lines of each key. `own` has the entries that are
+    /// written there. A merge key, `<<`, becomes a child without an entry.
+    ///
+    /// Returns `None` unless each key starts a line at `column`, because only then can it be edited by whole lines.
     fn children<'n>(
         &self,
         own: &[&'n Entry],
@@ -139,6 +141,7 @@ impl<'a> YamlEditor<'a> {
             self.lines_with(region, column, "<<").into_iter().map(|it| (it + column, None)),
         );
         keys.sort_by_key(|(start, _)| *start);
+        // An ordinary key that starts with `<<` was found twice, and keeps its entry.
         keys.dedup_by_key(|(start, _)| *start);
 
         let indent = " ".repeat(column);
@@ -152,9 +155,12 @@ impl<'a> YamlEditor<'a> {
         )
     }
 
-    /// Gives an entry its `new` value, or removes it.
+    /// Queues the text edits that give the entry `old` its `new` value, or remove it. `lines` is its byte range, and
+    /// `parent` the path of its mapping.
     fn entry(&mut self, old: &Entry, new: Option<&Node>, lines: &Lines, parent: &[&str]) {
         match new {
+            // An equal entry stays, unless its key needs quotes, as `8080` does, or it has an alias that must be
+            // written out.
             Some(new) if old.key.is_text && is_same(&old.node, new) && !self.has_inlined(lines) => {
                 return;
             }
@@ -166,6 +172,8 @@ impl<'a> YamlEditor<'a> {
             None => self.remove_entry(&old.key.text, lines, parent),
         }
 
+        // An edit under an anchor also changes its aliases, so this round ends, and the text is parsed again. A round
+        // that only writes out aliases (`inlined`) changes no value, and can go on.
         self.is_over |=
             self.inlined.is_empty() && self.anchors_in(lines).any(|it| !it.uses.is_empty());
     }
@@ -289,8 +297,10 @@ impl<'a> YamlEditor<'a> {
         })
     }
 
-    /// Replaces whole lines, and keeps their comments. `kept` is an anchor that the new text has too.
+    /// Queues an edit that replaces the byte range `lines` with `text`. Their comments move above the new text. `kept`
+    /// is an anchor that the new text has too.
     fn replace(&mut self, lines: &Lines, text: &str, kept: Option<&Anchor>) {
+        // Aliases outside these lines lose their anchor. Record them, so that their values are written out first.
         let removed =
             self.anchors_in(lines).filter(|it| kept.is_none_or(|kept| kept.span != it.span));
         let uses: Vec<_> = removed
@@ -331,7 +341,8 @@ impl<'a> YamlEditor<'a> {
         starts
     }
 
-    /// Divides a region among the children that begin at `starts`.
+    /// Returns the byte range of each child of a block collection in `region`, given the offsets at which they start. A
+    /// range leaves out the comments and blank lines at its end, so that an edit of the child keeps them.
     fn split(&self, mut starts: Vec<usize>, region: &Lines) -> Vec<Lines> {
         starts.push(region.end);
         let comments = &self.document.comments;

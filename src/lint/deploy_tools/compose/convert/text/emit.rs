@@ -44,7 +44,8 @@ impl YamlEmitter<'_> {
         }
     }
 
-    /// Writes a list or mapping on one line if it is empty, or short and was in brackets. Else writes a block.
+    /// Returns the YAML for a list or a mapping that follows a colon or a dash. It is on one line if it is empty, or if
+    /// it is short and the user wrote it in brackets. Otherwise, it is a block.
     fn collection_value(&self, node: &Node, indent: usize) -> String {
         let bracket = if node.as_list().is_some() { '[' } else { '{' };
         let line = self.line(node, false);
@@ -53,6 +54,7 @@ impl YamlEmitter<'_> {
         if is_empty || is_short_flow {
             return format!(" {line}\n");
         }
+        // Free this text before the recursion, which builds another one at each level.
         drop(line);
 
         let items = node.as_list().unwrap_or_default().iter().map(|it| self.item(it, indent));
@@ -98,8 +100,10 @@ impl YamlEmitter<'_> {
     }
 }
 
-/// Returns a string on one line, in quotes if any version of YAML could read it as something else.
+/// Returns the YAML for a string on one line, in quotes if any version of YAML could read it as something else.
+/// `in_flow` says that it is between brackets, where more characters need quotes.
 fn string(text: &str, in_flow: bool) -> String {
+    // In YAML 1.1, `no` is a boolean, `<<` is a merge key, and `22:22` is a number in base 60.
     let is_ambiguous = ["y", "n", "yes", "no", "on", "off", "<<"].contains(&&*text.to_lowercase())
         || text.chars().all(|it| it.is_ascii_digit() || it == ':');
     if !is_ambiguous && reads_as(text, &Value::Text(text.to_owned()), in_flow) {
@@ -109,6 +113,7 @@ fn string(text: &str, in_flow: bool) -> String {
     let escape = |character: char| match character {
         '"' | '\\' => format!("\\{character}"),
         '\n' => "\\n".to_owned(),
+        // The listed ones are two separators, the byte order mark, and two code points that YAML forbids.
         _ if character.is_control()
             || matches!(
                 character,
@@ -134,6 +139,7 @@ fn block(text: &str, indent: usize) -> Option<String> {
     let header = if text.ends_with('\n') { " |\n" } else { " |-\n" };
     let block = header.to_owned() + &text.lines().map(line).collect::<String>();
 
+    // A block can't hold every text, such as one that starts with a space, so read it back.
     let document = yaml::parse(SourceId::default(), &format!("a:{block}"));
     let is_same = document.errors.is_empty() && document.root.get("a")?.as_text() == Some(text);
     is_same.then_some(block)

@@ -83,11 +83,17 @@ struct Finder<'a> {
 }
 
 impl Finder<'_> {
-    /// Adds the keys that are written in `node`, in their order. `parent` is its path in the stack.
+    /// Adds to `keys` each key that is written below `node` in a merged Compose file, with its path in the stack file,
+    /// so that the comments near it can be copied there.
+    ///
+    /// `parent` is the path of `node` in the stack file, or `None` if it is not there. `via` marks what comes through
+    /// an alias, and so is written elsewhere.
     fn collect(&self, node: &Node, parent: Option<&[String]>, keys: &mut Vec<Key>) {
         for entry in tree::entries(node).iter().filter(|it| it.key.via.is_none()) {
             let start = entry.key.span.start();
             let at = keys.len();
+            // A key is found by its span, which survives a move or a rename. A top-level one, such as `services`, goes
+            // by its name.
             let is_section = parent.is_some_and(<[_]>::is_empty);
             let by_place = if is_section { None } else { self.path_by_place(entry) };
             let path = by_place.or_else(|| self.path_by_name(parent?, &entry.key.text));
@@ -99,7 +105,7 @@ impl Finder<'_> {
                 self.collect(&entry.node, path.as_deref(), keys);
             }
 
-            // A comment above a section is about the part of it that this file has.
+            // A comment above a section is about what this file has in it, so it goes to the first of those keys.
             if is_section && let Some(first) = keys[at + 1..].iter().find_map(|it| it.path.clone())
             {
                 keys[at].path = Some(first);
