@@ -54,10 +54,12 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an `update_config` without a `failure_action`, because Swarm then only pauses a failed update.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(update) = update_config_of(service).filter(|it| it.failure_action.is_none()) else {
         return;
     };
+    // A single replica can't be left half updated, and Swarm refuses a job with any `update_config`.
     if known_replica_count(service).is_none_or(|it| it > 1) && !may_be_job(service) {
         let site = context.editable_entry_at(update.place.span);
         let patch =

@@ -69,9 +69,11 @@ fn check_update(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCont
     }
 }
 
+/// Reports a service with several replicas whose `parallelism` makes an update stop them all together.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(count) = known_replica_count(service).filter(|it| *it > 1) else { return };
     let FieldValue::Known(at_once) = service.update_parallelism() else { return };
+    // With `order: start-first`, the old tasks keep running until the new ones have started.
     if !may_start_first(service) && (at_once.value == 0 || at_once.value >= count) {
         let name = backticked(&service.name.value);
         let message =

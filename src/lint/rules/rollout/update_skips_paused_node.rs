@@ -68,6 +68,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports each global service that keeps an old task on a paused node, because Swarm's update skips that node.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let cluster = deployment.cluster;
     for node in cluster.nodes.iter().filter(|it| it.availability.value == Availability::Pause) {
@@ -77,6 +78,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 continue;
             };
 
+            // Only a global service has a task for each node, and both versions have to want one on this node.
             let stays_on_node = [&old.spec, new].iter().all(|spec| {
                 matches!(spec.mode, Mode::Global(_)) && may_run_on(spec, &node.id.value, cluster)
             });

@@ -88,23 +88,28 @@ const DAEMONS: [&str; 11] = [
     "supervisord",
 ];
 
+/// Reports a queue worker, such as `command: celery worker`, that inherits the `HEALTHCHECK` of its image's web server.
+/// The check requests a port on which the worker doesn't listen.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    // The service has chosen its own check, or has no task that could fail one.
     if service.healthcheck.is_some() || known_replica_count(service) == Some(0) {
         return;
     }
     let Some(start) = BuiltStart::of(service, stack).filter(replaces_server_with_worker) else {
         return;
     };
-    let has_metrics = start.mentions(&["dramatiq"]);
 
-    let is_decisive =
+    // A check such as `curl localhost:8000 || true` passes without a server.
+    let needs_answer =
         HealthCommand::for_service(service, stack).is_some_and(|it| !it.has_alternative());
     let request = health_calls(service, context).find(|it| it.is_loopback());
-    let Some(request) = request.filter(|_| is_decisive && !may_answer_probes(service)) else {
+    // A variable such as `HEALTH_PORT` suggests that the worker answers the check itself.
+    let Some(request) = request.filter(|_| needs_answer && !may_answer_probes(service)) else {
         return;
     };
 
-    if has_metrics && may_be_dramatiq_port(request.port, service) {
+    // A Dramatiq worker does listen on the port of its metrics, where it answers any path.
+    if start.mentions(&["dramatiq"]) && may_be_dramatiq_port(request.port, service) {
         return;
     }
 

@@ -74,11 +74,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports each `_FILE` variable that the image is known not to read, such as RabbitMQ's `RABBITMQ_DEFAULT_PASS_FILE`.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(image) = resolved_image_text(service) else { return };
 
     for variable in &service.environment {
         let name = variable.name.value.as_str();
+        // Some images, such as Grafana, use `NAME__FILE` with two underscores.
         let Some(plain) = name.strip_suffix("_FILE").map(|it| it.trim_end_matches('_')) else {
             continue;
         };
@@ -86,6 +88,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         let is_doubtful = || {
             // A script that wraps the entrypoint can read the variable itself.
             command_line(service).any(|it| it.contains(name))
+                // A variable in the tag hides the version, which can decide whether the image reads the file.
                 || (stack.is_unknown(image.span()) && depends_on_version(image, plain))
         };
         if is_unsupported(image, name, &support) && !is_doubtful() {
@@ -102,10 +105,15 @@ fn depends_on_version(image: &str, plain: &str) -> bool {
     old.is_none() || old != new
 }
 
-/// Whether the image is known not to read a file from the variable `name`.
+/// Whether the image is known not to read a file from the variable `name`, such as `DB_PASSWORD_FILE`.
+///
+/// `support` is what our table of images says about the plain variable, here `DB_PASSWORD`. Only entries that were
+/// verified in the image's source count. Their `mistaken_name` is a name that people try, but the image doesn't
+/// support.
 fn is_unsupported(image: &str, name: &str, support: &FileSupport) -> bool {
     match support {
         FileSupport::Lacks { is_verified, mistaken_name, .. } => {
+            // Without a `mistaken_name`, the entry rules out every name.
             *is_verified && mistaken_name.is_none_or(|it| it == name)
         }
         FileSupport::Reads(FileReader {
@@ -114,11 +122,12 @@ fn is_unsupported(image: &str, name: &str, support: &FileSupport) -> bool {
             mistaken_name,
             ..
         }) => {
-            // Report only a wrong number of underscores or a known mistake, because a name pattern
-            // also matches unrelated file settings.
-            let is_near = known.replace("__", "_") == name.replace("__", "_")
+            // The image reads the variable `known`. Another name counts only if it is a known mistake, or has `_FILE`
+            // for `__FILE` or the reverse. `known` must then be listed by name, because a pattern such as Grafana's
+            // `GF_*` also matches settings that really take a path.
+            let has_wrong_underscores = known.replace("__", "_") == name.replace("__", "_")
                 && file_variables(image).iter().any(|(_, file)| file == known);
-            known != name && (is_near || *mistaken_name == Some(name))
+            known != name && (has_wrong_underscores || *mistaken_name == Some(name))
         }
         FileSupport::Reads(_) | FileSupport::Bypassed(_) | FileSupport::Unknown => false,
     }
@@ -141,10 +150,12 @@ fn report(
     let what = if fails_to_start { "will not start with" } else { "ignores" };
 
     let (help, patch) = match support {
+        // The image takes the file in the plain variable, as Authentik does with `file:///run/secrets/NAME`.
         FileSupport::Reads(reader) if name.starts_with(&reader.variable) => {
             let setting = format!("{}: {}", reader.variable, reader.reference("NAME"));
             (format!("replace the variable with {}", backticked_snippet(&setting)).into(), None)
         }
+        // Renaming is a complete fix only if the secret needs nothing else, such as a special mode or format.
         FileSupport::Reads(reader) => (
             rename_to_file_variable(&reader),
             rename_variable(context, service, name, &reader.variable)
@@ -172,12 +183,14 @@ fn help_without_variable(service: &Service, since: Option<&str>) -> Help {
         .or_maybe(since.map(|it| format!("upgrade to version {it}, which reads the variable")))
 }
 
-/// Reports a `_FILE` variable that an image only reads together with others, which the service lacks.
+/// Reports a `_FILE` variable that an image only reads together with others, which the service lacks. For example,
+/// Nextcloud needs the name, the user and the password of its database all in files.
 fn check_groups(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(image) = resolved_image_text(service) else { return };
     let mut variables = service.environment.iter().filter(|it| it.name.ends_with("_FILE"));
     let incomplete =
         variables.find_map(|it| Some((it, siblings_step(&file_reader(service, &it.name)?)?)));
+    // An env file that wasn't read may set the other `_FILE` variables.
     let Some((variable, help)) = incomplete.filter(|_| !has_unknown_variable(service)) else {
         return;
     };
@@ -195,9 +208,11 @@ fn check_groups(service: &Named<Service>, _: &Stack, context: &mut RuleContext) 
         .help(help);
 }
 
-/// Reports a path in a variable to which the image itself adds `/run/secrets/`.
+/// Reports a path in a variable to which the image itself adds `/run/secrets/`, as Pi-hole 6 does for
+/// `WEBPASSWORD_FILE`.
 fn check_names(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(image) = resolved_image_text(service) else { return };
+    // This depends on the version, which a tag such as `${TAG}` hides.
     if service.has_unknown_image_part() {
         return;
     }

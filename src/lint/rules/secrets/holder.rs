@@ -32,7 +32,10 @@ struct Setting<'a> {
 pub(super) struct Holders<'a>(BTreeMap<Span, Vec<Setting<'a>>>);
 
 impl<'a> Holders<'a> {
-    /// Reads the files as they are written, because a value that another file overrides is exposed too.
+    /// Indexes each `name: value` of a mapping and each `name=value` of a list in the stack files, by the span of the
+    /// value.
+    ///
+    /// It reads the files before they are merged, because a password that another file overrides is exposed too.
     pub(super) fn of(stack: &'a Stack, context: &RuleContext<'a>) -> Self {
         let mut settings: BTreeMap<Span, Vec<Setting>> = BTreeMap::new();
         let mut add = |node: &Node, setting| settings.entry(node.span()).or_default().push(setting);
@@ -45,6 +48,7 @@ impl<'a> Holders<'a> {
             for entry in entries.filter(|it| it.key.via.is_none()) {
                 let child = &entry.node;
                 if child.as_map().is_none() && child.as_list().is_none() {
+                    // A scalar that isn't a string, such as `12345`, is taken as it is written.
                     let value = child.as_text().unwrap_or_else(|| context.text(child.span()));
                     add(child, Setting { name: &entry.key.text, value });
                 } else if is_written_here(child) {
@@ -62,7 +66,8 @@ impl<'a> Holders<'a> {
         Self(settings)
     }
 
-    /// Returns the holder of a password, or `None` in a part without names, such as a comment.
+    /// Returns the variable, label or option whose value has an exposed password, such as `DB_URL` for
+    /// `DB_URL: postgres://shop:hunter2@db`. Returns `None` in a part without names, such as a comment.
     pub(super) fn find(&self, exposure: &Exposure, context: &RuleContext) -> Option<Holder> {
         let setting = match exposure.section {
             Section::Comment | Section::Config => return None,
@@ -71,11 +76,13 @@ impl<'a> Holders<'a> {
             _ => self.setting_of(exposure),
         };
         let Some(Setting { name, value }) = setting else {
-            // The tree lacks the first value of a repeated key.
+            // If a mapping repeats a key, the parsed YAML lacks its first value. Use the name that the search for
+            // secrets found.
             let name = exposure.leak.name.clone()?;
             return Some(Holder { name, is_only_password: exposure.leak.kind == LeakKind::Named });
         };
 
+        // The value is as short as the password, or only adds quotes, a comment or the `${NAME:-…}` of a default.
         let is_only_password = value.trim().chars().count() <= exposure.leak.length
             || has_nothing_else(value, context.text(exposure.span));
         Some(Holder { name: name.to_owned(), is_only_password })
@@ -132,6 +139,8 @@ fn option_before(exposure: &Exposure, context: &RuleContext) -> Option<Holder> {
         ["backend", "broker", "connect", "database", "dsn", "endpoint", "uri", "url"];
 
     let leak = &exposure.leak;
+    // A password such as that in `--password=hunter2` already has the name of its option. In a connection string, the
+    // name is only that of a field, such as `Password`.
     if leak.name.is_some() && leak.kind != LeakKind::ConnectionString {
         return None;
     }
@@ -139,11 +148,13 @@ fn option_before(exposure: &Exposure, context: &RuleContext) -> Option<Holder> {
     let before = context.whole_text(exposure.span).get(..exposure.span.start())?;
     let start = before.char_indices().rev().nth(NEAR).map_or(0, |(at, _)| at);
     let near = &before[start..];
+    // Read the source text backwards. The command can be a string, or a YAML list in either style.
     let mut words = near.rsplit(|it: char| it.is_whitespace() || ",[".contains(it));
     let own_word = words.next()?.trim_start_matches(['"', '\'']);
     let name = match own_word.split_once('=') {
         Some((name, _)) if name.starts_with('-') => name,
         _ => {
+            // The option may be the word before, as in `--broker amqp://…`. A lone `-` only starts a list item.
             let previous = words.find(|it| !matches!(*it, "" | "-"))?.trim_matches(['"', '\'']);
             let takes_address = TAKES_ADDRESS.iter().any(|it| previous.contains(it));
             (previous.starts_with('-') && takes_address).then_some(previous)?

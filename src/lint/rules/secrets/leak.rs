@@ -66,6 +66,7 @@ pub(super) fn report<'f>(
     );
 
     let message = message(exposure, names.holder.as_ref());
+    // A password in an env file that only the deploy script uses never reaches `docker service inspect`.
     let readers = if is_only_for_script(exposure, stack, context) {
         READERS_OF_FILE
     } else {
@@ -79,6 +80,7 @@ pub(super) fn report<'f>(
         has_general_help: help.starts_with_kind(READ_BY_APPLICATION),
         strength: strength(exposure),
         was_placeholder: was_stand_in(leak.name.as_deref(), context.text(exposure.span)),
+        // Scripts that read the password need a change only if it moves into a Docker secret.
         script_step: script_step(exposure, stack)
             .filter(|_| !is_encrypted && !is_only_for_script(exposure, stack, context)),
     };
@@ -246,8 +248,10 @@ fn is_certain(exposure: &Exposure) -> bool {
 /// Says where a secret is, what kind it is and how long, but never its value.
 fn message(exposure: &Exposure, holder: Option<&Holder>) -> String {
     let leak = &exposure.leak;
-    let is_of_place = own_name(exposure).is_some() || holder.is_some_and(|it| it.is_only_password);
-    let default = match (leak.in_default, is_of_place) {
+    // `DB_PASSWORD: ${PASS:-hunter2}` has "the default of" that setting, but a URL only has "a default in" it.
+    let is_value_of_setting =
+        own_name(exposure).is_some() || holder.is_some_and(|it| it.is_only_password);
+    let default = match (leak.in_default, is_value_of_setting) {
         (false, _) => "",
         (true, true) => "the default of ",
         (true, false) => "a default in ",
@@ -268,6 +272,7 @@ fn message(exposure: &Exposure, holder: Option<&Holder>) -> String {
     let which = token_type(leak).map_or_default(|it| format!("{it}, "));
 
     let characters = if leak.length == 1 { "character" } else { "characters" };
+    // A minor leak is a weak password, unless it is a token. That is the public half of a key pair.
     let is_token = matches!(leak.kind, LeakKind::Token { .. });
     let weak =
         if leak.gravity == LeakSeverity::Minor && !is_token { ", easy to guess" } else { "" };

@@ -43,12 +43,16 @@ pub(super) enum CredentialForm {
     HealthCheck,
 }
 
-/// Returns, for each of the `credentials`, the index of the one with the account that it logs in to.
+/// Matches the passwords of clients with the accounts that they log in to, so that both can get one Docker secret. For
+/// example, `DB_PASSWORD` next to `DB_HOST: db` logs in to the `POSTGRES_PASSWORD` of `db`, if their values are equal.
+///
+/// Returns, for each of the `credentials`, the index of its account. That is `None` unless exactly one account fits.
 pub(super) fn accounts(
     credentials: &[Option<Credential>],
     stack: &Stack,
     context: &RuleContext,
 ) -> Vec<Option<usize>> {
+    // The accounts, by the name of their service and their password.
     let mut by_server: FxHashMap<(&str, &str), Vec<(usize, &Credential)>> = FxHashMap::default();
     for (index, credential) in credentials.iter().enumerate() {
         if let Some(account) = credential.as_ref().filter(|it| it.is_account(context)) {
@@ -60,18 +64,20 @@ pub(super) fn accounts(
     }
 
     let account_of = |client: &Credential| {
+        // A client whose secret needs more than the password, such as a whole URL, can't share that of the account.
         if by_server.is_empty() || !client.fits_plain_secret() || client.is_account(context) {
             return None;
         }
         let user = client.user(context);
         let mut candidates = Vec::new();
-        for (server, is_certain) in client.servers(stack, context) {
+        for (server, is_for_address) in client.servers(stack, context) {
             let accounts = by_server.get(&(server, &*client.value)).into_iter().flatten();
-            // phpMyAdmin has `PMA_HOST`, but names the password as the server does.
             let fitting = accounts.filter(|(_, account)| {
                 let is_other_user =
                     user.zip(account.user(context)).is_some_and(|(one, other)| one != other);
-                (is_certain || account.name == client.name) && !is_other_user
+                // The password must belong to the server's address, or have the same name as on the server, as
+                // phpMyAdmin's does next to `PMA_HOST`.
+                (is_for_address || account.name == client.name) && !is_other_user
             });
             candidates.extend(fitting.map(|(index, _)| *index));
         }
@@ -116,27 +122,35 @@ impl Credential<'_> {
         called.chain(itself).collect()
     }
 
-    /// Whether it is written in the value that has an address, or named after it, as `DB_PASSWORD` is after `DB_HOST`.
+    /// Whether this password belongs to the address in a `call`. It does if both are in one value, such as a URL, or if
+    /// their names match, as `DB_PASSWORD` and `DB_HOST` do.
     fn is_for(&self, call: &ServiceCall) -> bool {
         if call.place.span.contains(self.span) {
             return true;
         }
 
+        // Reduce a name such as `DB_HOST` or `DB_SERVER_URL` to `DB`.
         let setting = call.setting.to_ascii_uppercase();
-        let mut start = setting.as_str();
-        while let Some(shorter) = ADDRESS_ENDINGS.iter().find_map(|it| start.strip_suffix(it)) {
-            start = shorter.trim_end_matches(['_', '.', '-']);
+        let mut address_prefix = setting.as_str();
+        while let Some(shorter) =
+            ADDRESS_ENDINGS.iter().find_map(|it| address_prefix.strip_suffix(it))
+        {
+            address_prefix = shorter.trim_end_matches(['_', '.', '-']);
         }
-        let Some(own) = self.name_without_ending().filter(|_| !setting.is_empty()) else {
+        // An address in a plain argument has no name to compare.
+        let Some(password_prefix) = self.name_without_ending().filter(|_| !setting.is_empty())
+        else {
             return false;
         };
-        let rest =
-            own.to_ascii_uppercase().strip_prefix(start).map(|it| it.replace(['_', '.', '-'], ""));
+        let rest = password_prefix
+            .to_ascii_uppercase()
+            .strip_prefix(address_prefix)
+            .map(|it| it.replace(['_', '.', '-'], ""));
         match rest.as_deref() {
             // That includes a bare `PASSWORD` beside `HOST`, as Odoo has them.
             Some("") => true,
             // As in `REDIS_HOST_PASSWORD`. Beside a bare `HOST`, `ADMIN_PASSWORD` is that of the application itself.
-            Some("ADMIN" | "HOST" | "ROOT" | "USER") => !start.is_empty(),
+            Some("ADMIN" | "HOST" | "ROOT" | "USER") => !address_prefix.is_empty(),
             _ => false,
         }
     }

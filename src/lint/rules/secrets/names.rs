@@ -85,7 +85,10 @@ impl PasswordNames {
         name.trim_suffix("_FILE").to_owned()
     }
 
-    /// Returns the password as its service has it, if there is one such service.
+    /// Describes an exposed password as its service gets it, so that it can be matched with the account that it logs in
+    /// to. Returns `None` unless it belongs to exactly one service.
+    ///
+    /// A *receiver* is a variable of a service that gets the password, perhaps from an anchor or an env file.
     fn credential<'a>(
         &'a self,
         exposure: &'a Exposure,
@@ -93,11 +96,13 @@ impl PasswordNames {
         context: &RuleContext<'a>,
     ) -> Option<Credential<'a>> {
         let receiver = self.only_receiver();
+        // A receiver can add to the password, as `postgres://shop:${PASS}@db` does.
         let is_whole = self.holder.as_ref().is_some_and(|it| it.is_only_password)
             && receiver.is_none_or(|it| !it.has_more);
         let form = match exposure.section {
             Section::Command => CredentialForm::Command,
             Section::Healthcheck => CredentialForm::HealthCheck,
+            // No variable gets it, as when another file overrides it.
             _ if self.receivers.is_empty() => return None,
             _ if is_whole => CredentialForm::Variable,
             _ => CredentialForm::InValue,
@@ -157,6 +162,8 @@ impl StackNames {
     }
 }
 
+/// Chooses a variable and a Docker secret to suggest for each password that is written in plain text. The result is
+/// indexed by the span of the password.
 fn name_exposed(
     secrets: &mut SecretNames,
     stack: &Stack,
@@ -174,22 +181,23 @@ fn name_exposed(
         (exposure, PasswordNames::without_secret(exposure, holder, receivers))
     };
     let mut passwords: Vec<_> = stack.exposures.iter().map(describe).collect();
-    // A password that the deploy uses gets its preferred names before one that another file overrides.
+    // Names are handed out in order. Passwords that no service's variable receives, such as overridden ones, go last.
     passwords.sort_by_key(|(_, names)| names.receivers.is_empty());
 
     choose_variables(&mut passwords, stack, context);
     choose_secrets(&mut passwords, secrets, stack, context);
-    // Of two with one span, the first wins.
+    // The map keeps the last entry for a span, so reversing makes the first one win.
     passwords.into_iter().rev().map(|(exposure, names)| (exposure.span, names)).collect()
 }
 
-/// Renames the variables that would stand for two different values.
+/// Makes sure that the variable suggested for a password doesn't stand for two different values. If `PASSWORD` is
+/// taken, the service `db` gets `DB_PASSWORD`, or else `PASSWORD` with a number.
 fn choose_variables(
     passwords: &mut [(&Exposure, PasswordNames)],
     stack: &Stack,
     context: &RuleContext,
 ) {
-    // The variables that the stack already uses can have any value.
+    // The password for which each name stands. `None` reserves the variables that the stack already uses.
     let mut values: FxHashMap<String, Option<&str>> =
         stack.variables.iter().map(|it| (it.name.clone(), None)).collect();
     for (number, (exposure, names)) in (1..).zip(passwords) {
@@ -197,11 +205,14 @@ fn choose_variables(
         let variable = &names.variable;
         let of_service = names.service.as_ref().map(|it| as_variable(&format!("{it}_{variable}")));
         let mut candidates = [Some(variable.clone()), of_service].into_iter().flatten();
+        // Claim the first name that is unused, or already stands for the same password.
         let free = candidates.find(|it| *values.entry(it.clone()).or_insert(value) == value);
         names.variable = free.unwrap_or_else(|| format!("{variable}_{number}"));
     }
 }
 
+/// Chooses the name of the Docker secret to suggest for each password. A client shares the secret of the account that
+/// it logs in to, and any other password gets its own.
 fn choose_secrets(
     passwords: &mut [(&Exposure, PasswordNames)],
     secrets: &mut SecretNames,
@@ -212,9 +223,10 @@ fn choose_secrets(
         .iter()
         .map(|(exposure, names)| names.credential(exposure, stack, context))
         .collect();
+    // For each password of a client, the index of the password of its account.
     let accounts = accounts(&credentials, stack, context);
 
-    // Several files can repeat one setting of a service.
+    // First name all that aren't clients. If several files repeat one setting of a service, it gets one secret.
     let mut by_setting = FxHashMap::default();
     for ((exposure, names), _) in
         passwords.iter_mut().zip(&accounts).filter(|(_, account)| account.is_none())
@@ -232,6 +244,7 @@ fn choose_secrets(
         names.secret = secret;
     }
 
+    // Then give each client the secret of its account.
     for (client, account) in accounts.into_iter().enumerate() {
         let Some(account) = account else { continue };
         let secret = passwords[account].1.secret.clone();
@@ -241,6 +254,8 @@ fn choose_secrets(
     }
 }
 
+/// Chooses the Docker secret to suggest for each variable whose value comes from the deploy, such as
+/// `DB_PASSWORD: ${PASS}`. The result is indexed by the service and the variable.
 fn name_passed(
     secrets: &mut SecretNames,
     stack: &Stack,
@@ -254,8 +269,10 @@ fn name_passed(
         })
         .map(Some)
         .collect();
+    // For each password of a client, the index of the password of the account that it logs in to.
     let accounts = accounts(&credentials, stack, context);
 
+    // A client gets no secret of its own, and shares that of its account.
     let own_secrets = credentials.iter().flatten().zip(&accounts).map(|(credential, account)| {
         account
             .is_none()

@@ -30,6 +30,8 @@ pub(super) struct Receivers<'a> {
 }
 
 impl<'a> Receivers<'a> {
+    /// Indexes the environment variables of all services, to find those that receive a password: by the place of their
+    /// value, and by the variables of the deploy that it uses.
     pub(super) fn of(stack: &'a Stack, context: &RuleContext) -> Self {
         let mut by_place: BTreeMap<Span, Vec<Receiver>> = BTreeMap::new();
         let mut by_source: FxHashMap<&str, Vec<Receiver>> = FxHashMap::default();
@@ -41,6 +43,7 @@ impl<'a> Receivers<'a> {
                     has_more: false,
                     span: variable.place.span,
                 };
+                // `environment: [DB_PASSWORD]` passes on the deploy's variable of the same name.
                 if variable.from_shell || variable.value.is_none() {
                     by_source.entry(&variable.name.value).or_default().push(receiver.clone());
                 }
@@ -51,6 +54,7 @@ impl<'a> Receivers<'a> {
         for used in &stack.variables {
             for receiver in by_place.get(&used.place.span).into_iter().flatten() {
                 let value = written_value(context.text(receiver.span), &receiver.variable);
+                // The value can have more than the variable, as `postgres://shop:${PASS}@db` does.
                 let has_more = value != context.text(used.span);
                 by_source
                     .entry(&used.name)

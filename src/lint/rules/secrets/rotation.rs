@@ -1,10 +1,11 @@
 //! The advice to replace a secret that has leaked, and the cases in which a new value does damage.
 
-use swarm_plan_core::image::Kind;
+use swarm_plan_core::image::{Kind, RecognizedImage};
 use swarm_plan_core::secret::LeakSeverity;
-use swarm_plan_core::stack::Stack;
+use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::exposure::Exposure;
 use swarm_plan_core::stack::model::text;
+use swarm_plan_core::stack::{Service, Stack};
 
 use crate::behavior::mounts::data_mount;
 use crate::behavior::services::recognized_image;
@@ -49,63 +50,80 @@ const DATA_IN_TASK: &str = "The data is not on a volume, so save it before you d
 pub(super) const ANY_SECRET: &str = "Before you change the value, check whether a database still expects it, or data \
      is encrypted with it.";
 
-/// Adds the advice to replace a leaked secret to the `help` of its finding. Git keeps the old value, wherever it moves.
+/// Adds the advice to replace a leaked secret to the `help` of its finding, because Git keeps the old value. It also
+/// adds caveats if a new value can do damage, as when stored data is encrypted with the old one.
 pub(super) fn with_rotation(
     help: Help,
     exposure: &Exposure,
     names: &PasswordNames,
     stack: &Stack,
 ) -> Help {
-    let leak = &exposure.leak;
-    if leak.gravity == LeakSeverity::Placeholder {
+    // A placeholder such as `<password>` gives nothing away.
+    if exposure.leak.gravity == LeakSeverity::Placeholder {
         return help;
     }
 
-    let help = help.then(ROTATE);
-    // Of the services that get a password from an env file or an anchor, the database is the one that keeps it.
-    let is_database = |service: &str| {
-        stack
-            .service(service)
-            .and_then(|it| recognized_image(it))
-            .is_some_and(|it| it.product.kind == Kind::Database)
-    };
-    let receivers = names.receivers.iter().filter(|it| exposure.service.is_none() && !it.has_more);
-    let receiver = receivers.min_by_key(|it| !is_database(&it.service));
-    let whole_variable =
-        receiver.filter(|_| names.replaceable(exposure).is_some()).map(|it| &it.variable);
-    let name = whole_variable.or(leak.name.as_ref()).map_or("", String::as_str);
-    let name = name.to_ascii_uppercase().replace('-', "_");
-    let service = exposure
-        .service
-        .as_ref()
-        .or(receiver.map(|it| &it.service))
-        .and_then(|it| stack.service(it));
+    let mut help = help.then(ROTATE);
+    let (service, name) = service_and_setting(exposure, names, stack);
     let database =
         service.and_then(|it| recognized_image(it)).filter(|it| it.product.kind == Kind::Database);
-    let keeps_password = database.is_some_and(|it| !it.program().each_start.contains(&name));
-    let has_data_in_task = service.zip(database).is_some_and(|(service, known)| {
-        // A mount whose path is a variable may hold the data.
-        let has_unknown_mount =
-            service.volumes.iter().any(|it| !text(it.target.as_ref()).starts_with('/'));
-        !known.product.data.is_empty()
-            && !has_unknown_mount
-            && data_mount(service, &known).is_none()
-    });
-    let help = if has_data_in_task {
-        help.with_cost_if_deployed(CostRole::DataCaveat, DATA_IN_TASK)
-    } else {
-        help
-    };
+    // Any edit replaces the task, and with it the data that is on no volume.
+    if service.zip(database).is_some_and(|(service, known)| has_data_in_task(service, &known)) {
+        help = help.with_cost_if_deployed(CostRole::DataCaveat, DATA_IN_TASK);
+    }
 
+    // A database stores a password at its first start, except for those that it applies at each start.
+    let keeps_password = database.is_some_and(|it| !it.program().each_start.contains(&name));
     if DATA_KEYS.iter().any(|it| name.contains(it)) {
         help.with_caveat(DATA_KEY)
     } else if keeps_password && name.contains("PASS") {
         help.with_caveat(DATABASE_PASSWORD)
     } else {
+        // Other programs, such as Grafana, also keep some values from their first start.
         match service.and_then(|it| first_value_of(it, stack, &name)) {
             Some(FirstValues::OnMount(_)) => help.with_caveat(FIRST_START_VALUE),
             Some(FirstValues::InDatabase(_)) => help.with_caveat(FIRST_START_VALUE_IN_DATABASE),
             None => help,
         }
     }
+}
+
+/// Returns the service that uses a leaked secret, and the name of its setting there in the form `DB_PASSWORD`.
+///
+/// A secret in an env file or an anchor belongs to no service. It is then traced to its *receivers*, the variables of
+/// services that get it.
+fn service_and_setting<'a>(
+    exposure: &Exposure,
+    names: &PasswordNames,
+    stack: &'a Stack,
+) -> (Option<&'a Named<Service>>, String) {
+    let is_database = |service: &str| {
+        stack
+            .service(service)
+            .and_then(|it| recognized_image(it))
+            .is_some_and(|it| it.product.kind == Kind::Database)
+    };
+    // A receiver with more in its value, such as a URL, only uses the password to log in.
+    let receivers = names.receivers.iter().filter(|it| exposure.service.is_none() && !it.has_more);
+    // Prefer a database, because that is the service which stores the password.
+    let receiver = receivers.min_by_key(|it| !is_database(&it.service));
+
+    // The receiver's name describes the secret only if that is the whole value of its line.
+    let whole_variable =
+        receiver.filter(|_| names.replaceable(exposure).is_some()).map(|it| &it.variable);
+    let name = whole_variable.or(exposure.leak.name.as_ref()).map_or("", String::as_str);
+    let service = exposure
+        .service
+        .as_ref()
+        .or(receiver.map(|it| &it.service))
+        .and_then(|it| stack.service(it));
+    (service, name.to_ascii_uppercase().replace('-', "_"))
+}
+
+/// Whether the data directory of a `known` program is certainly on no mount of its service.
+fn has_data_in_task(service: &Service, known: &RecognizedImage) -> bool {
+    // A mount whose path is a variable may hold the data.
+    let has_unknown_mount =
+        service.volumes.iter().any(|it| !text(it.target.as_ref()).starts_with('/'));
+    !known.product.data.is_empty() && !has_unknown_mount && data_mount(service, known).is_none()
 }

@@ -79,6 +79,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
+/// Reports a `variable` into which the deploy puts a secret, such as `DB_PASSWORD: ${PASS}`.
 fn report(service: &Named<Service>, variable: &Variable, stack: &Stack, context: &mut RuleContext) {
     let name = variable.name.as_str();
     let message = format!(
@@ -89,6 +90,8 @@ fn report(service: &Named<Service>, variable: &Variable, stack: &Stack, context:
 
     let written = written_value(context.text(variable.place.span), name);
     let uses = substitute(written, &|_| None).uses;
+    // The password is the whole value for a bare `DB_PASSWORD` and for `${PASS}`, but not for a URL around it.
+    // Replacing each variable with `SAMPLE` shows whether anything else is left.
     let is_only_password = uses.is_empty() || with_samples(written, &uses) == SAMPLE;
     let help = help(service, name, is_only_password, &passed_secret(service, name, stack, context));
     let sources = uses.iter().map(|it| it.written.clone()).collect();

@@ -66,6 +66,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a secret in the options of a volume, network or logging driver.
 fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     if exposure.section != Section::DriverOption {
         return;
@@ -75,6 +76,7 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
         |options: &[Named<Text>]| options.iter().any(|it| it.value.span().contains(exposure.span));
     let mut of_volumes = stack.volumes.iter().filter_map(|it| it.driver_opts.as_deref());
     let help = match of_volumes.find(|it| has_secret(it)) {
+        // Docker can't read the credentials of a CIFS share from a file, but a mount on the node can.
         Some(options) if options.iter().any(|it| it.value.value == "cifs") => {
             SuggestedAction::EditVolume.help_with_caveats(
                 "mount the share on each node (see `swarm-plan rules secret-in-driver-option`)",

@@ -108,42 +108,47 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Replaces the variable with its `_FILE` variable and an external secret, which the user creates
+/// Returns the fix that replaces a variable with its `_FILE` variable and an external secret, which the user creates
 /// before the deploy.
 ///
-/// A client and its account move in one edit. Afterwards, nothing would show that they have the same password.
+/// If a client and its database share the secret, the same fix moves both. After moving only one, nothing would show
+/// that they have the same password.
 fn as_secret(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Option<Patch> {
     let PasswordNames { secret, shares_secret, .. } = PasswordNames::of(exposure, stack, context);
     let file = exposure.span.source;
     let mut patch = read_from_secret(exposure, &secret, stack, context)?;
 
-    let mut services = vec![&exposure.service];
-    let others = stack.exposures.iter().filter(|it| shares_secret && it.span.source == file);
-    for other in others.filter(|it| it.section == Section::Environment) {
+    let mut edited_services = vec![&exposure.service];
+    let in_same_file = stack.exposures.iter().filter(|it| shares_secret && it.span.source == file);
+    for other in in_same_file.filter(|it| it.section == Section::Environment) {
+        // Skip a password that the rule's `allow` option accepts. A service must list the secret only once.
         let is_allowed = other.leak.name.as_ref().is_some_and(|it| context.allows(it));
         if is_allowed
-            || services.contains(&&other.service)
+            || edited_services.contains(&&other.service)
             || PasswordNames::of(other, stack, context).secret != secret
         {
             continue;
         }
         if let Some(edit) = read_from_secret(other, &secret, stack, context) {
             patch = patch.and(edit)?;
-            services.push(&other.service);
+            edited_services.push(&other.service);
         }
     }
     patch.and(declare(context, file, "secrets", &secret)?)
 }
 
-/// Makes the service of a password read it from a `secret`, if its image is known to do that without further steps.
+/// Returns the edit that makes a service read an exposed password from a `secret`, as with `POSTGRES_PASSWORD_FILE` in
+/// place of `POSTGRES_PASSWORD`. Returns `None` unless that is known to work without further steps.
 fn read_from_secret(
     exposure: &Exposure,
     secret: &str,
     stack: &Stack,
     context: &RuleContext,
 ) -> Option<Patch> {
+    // A password that is already in a `_FILE` variable has no variable to move to.
     let name = exposure.leak.name.as_ref().filter(|it| !it.ends_with("_FILE"))?;
     let service = stack.service(exposure.service.as_ref()?)?;
+    // A health check or a command that reads the variable would lose its value.
     if !other_readers(service, name).is_empty() {
         return None;
     }
@@ -151,6 +156,7 @@ fn read_from_secret(
     let reader = file_support(service, name)
         .reader()
         .filter(|it| it.is_verified && it.takes_plain_secret())?;
+    // The service already sets the `_FILE` variable, and the edit would repeat it.
     if service.environment.iter().any(|it| it.name.value == reader.variable) {
         return None;
     }

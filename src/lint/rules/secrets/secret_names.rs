@@ -24,7 +24,8 @@ pub(super) struct SecretNames<'a> {
 }
 
 impl<'a> SecretNames<'a> {
-    /// Starts with the keys of the declared secrets, their names in the swarm, and their files in containers.
+    /// Collects the names that a new secret must avoid: the keys of the declared secrets, their names in the swarm, and
+    /// the names of their files in containers.
     pub(super) fn of(stack: &'a Stack, context: &RuleContext<'a>) -> Self {
         let stack_name = stack.context.stack_name.as_str();
         let declared = stack.secrets.iter().flat_map(|secret| {
@@ -37,6 +38,8 @@ impl<'a> SecretNames<'a> {
         });
         let targets = stack.services.iter().flat_map(|it| &it.secrets).flat_map(|it| &it.target);
         let files = targets.map(|it| it.trim_start_matches("/run/secrets/").to_owned());
+        // The secrets that a real swarm uses are taken too. A state that was derived from earlier stack files doesn't
+        // count.
         let swarm = context
             .surroundings
             .cluster
@@ -49,14 +52,18 @@ impl<'a> SecretNames<'a> {
         }
     }
 
-    /// Returns a new name for the secret that replaces a `variable`. The name of an external secret is global in the
-    /// swarm, so it includes the stack and the service. It repeats a word only if the shorter name is taken.
+    /// Reserves and returns a name for the secret that replaces a `variable`. The name of an external secret is global
+    /// in the swarm, so it includes the stack and the service.
+    ///
+    /// For `POSTGRES_PASSWORD` of the service `postgres` in the stack `shop`, it tries `shop_postgres_password`, then
+    /// `shop_postgres_postgres_password`, and then the first with a number.
     pub(super) fn take(&mut self, service: Option<&str>, variable: &str) -> String {
         let stack = accepted(&self.stack.context.stack_name);
         let rest = accepted(
             &[service, Some(variable)].into_iter().flatten().collect::<Vec<_>>().join("_"),
         );
-        // Without its second `db`, a name of the stack `shop_db` could also be one of the stack `shop`.
+        // The short name also drops the words of the stack's name, unless that has a `_`. Otherwise, the service `db`
+        // would get `shop_db_password` in both of the stacks `shop_db` and `shop`.
         let prefix = if stack.contains('_') { "" } else { &stack };
         let short = format!("{stack}_{}", without_repeated_words(&rest, prefix));
         let full = format!("{stack}_{rest}");

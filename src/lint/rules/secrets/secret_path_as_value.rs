@@ -80,23 +80,28 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports each variable that is set to the path of a secret, although the program expects the value, as in
+/// `POSTGRES_PASSWORD: /run/secrets/db`.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for (name, value) in secret_paths(service) {
         let reader = file_support(service, name).reader();
-        // Some images take a path in the variable itself.
+        // Some images, such as Watchtower, take a plain path in the variable itself. Others need a prefix such as
+        // `file://`.
         let takes_path = |it: &FileReader| it.variable == name && it.reference("").starts_with('/');
         if reader.as_ref().is_some_and(takes_path) {
             continue;
         }
 
+        // A name with `FILE` asks for a path, even if it matches a pattern of the image, such as Grafana's `GF_*`.
         if let Some(reader) = reader.as_ref().filter(|it| it.is_verified)
             && !name.to_uppercase().contains("FILE")
         {
             report_known_image(service, name, value, reader, context);
         } else if takes_value(name)
             && !is_read_by_command(name, service)
-            && let Some(doubt) = doubt(service, stack, context)
+            && let Some(doubt) = assumption_about_program(service, stack, context)
         {
+            // Without verified facts about the image, only the name suggests that the variable takes a value.
             report_other_image(name, value, reader.as_ref(), doubt, context);
         }
     }
@@ -155,12 +160,18 @@ fn kind_of_value(name: &str) -> &'static str {
     if name.to_uppercase().contains("PASS") { "password" } else { "value" }
 }
 
-/// Returns how likely the program takes a path as the value, or `None` if its source code reads such paths.
-fn doubt(service: &Named<Service>, stack: &Stack, context: &RuleContext) -> Option<Assumption> {
+/// Returns how likely it is that a program mistakes a path such as `/run/secrets/db` for the value. Returns `None` if
+/// its source code reads such paths.
+fn assumption_about_program(
+    service: &Named<Service>,
+    stack: &Stack,
+    context: &RuleContext,
+) -> Option<Assumption> {
+    // The repository has the source code only of an image that it builds.
     if !is_built(service, stack) {
         return Some(Assumption::Likely);
     }
-    // The search keeps its result, so it must not run while there are no files.
+    // The search caches its result, so it must not run while the repository's files are unavailable.
     let code = context
         .surroundings
         .method
@@ -169,6 +180,7 @@ fn doubt(service: &Named<Service>, stack: &Stack, context: &RuleContext) -> Opti
         .filter(|_| context.surroundings.files.is_some());
     match code.and_then(|it| it.reads_secret_paths(context.files())) {
         Some(true) => None,
+        // There is no source code to search.
         None => Some(Assumption::Possible),
         Some(false) => Some(Assumption::Likely),
     }

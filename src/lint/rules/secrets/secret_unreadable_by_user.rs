@@ -134,6 +134,7 @@ fn check_file_variables(service: &Named<Service>, stack: &Stack, context: &mut R
 /// Returns the user that the service or its image sets, unless it is root or unknown.
 fn unprivileged_user<'a>(service: &'a Named<Service>, stack: &'a Stack) -> Option<User<'a>> {
     let written = match (&service.user, stack.images.config(service)) {
+        // An unset variable, as in `user: ${UID}`, leaves the user unknown.
         (Some(user), _) if !user.place.is_unset() => &user.value,
         (None, Some(config)) => &config.user,
         _ => return None,
@@ -143,9 +144,13 @@ fn unprivileged_user<'a>(service: &'a Named<Service>, stack: &'a Stack) -> Optio
         None => (written.as_str(), None),
     };
 
-    // The number of a named user is unknown, but only root has 0.
     let is_number = name.parse::<u32>().is_ok();
-    if matches!(name, "" | "0" | "root") || (!is_number && service.user.is_some()) {
+    // An image without `USER` runs as root.
+    let is_root = matches!(name, "" | "0" | "root");
+    // Only the image knows the ID behind a name such as `user: app`. A name in the image's own `USER` does count,
+    // because only root has the ID 0.
+    let has_unknown_id = !is_number && service.user.is_some();
+    if is_root || has_unknown_id {
         return None;
     }
     Some(User { name, group, is_number })

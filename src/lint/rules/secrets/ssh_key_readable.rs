@@ -58,14 +58,17 @@ pub(crate) const RULE: Rule = Rule {
 /// The permissions of the group and of others.
 const NOT_OWNER: u32 = 0o077;
 
+/// Reports an SSH private key in a secret or config whose mode gives access to others than its owner.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
     let configs = service.configs.iter().map(|it| (it, config_path(it)));
     for (reference, path) in secrets.chain(configs) {
+        // The default mode is `0444`. A mode from an unset variable is unknown.
         let is_open = reference
             .mode
             .as_ref()
             .is_none_or(|it| !it.place.is_unset() && it.value & NOT_OWNER != 0);
+        // SSH checks the mode only of a key that its own user owns.
         if is_open && is_private_key(&path, service) && is_owner(reference, &path, service) {
             let name = backticked(text(reference.source.as_ref()));
             let message =

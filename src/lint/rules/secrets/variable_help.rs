@@ -17,22 +17,27 @@ use crate::rules::secrets::names::PasswordNames;
 use crate::rules::secrets::receivers::{Receiver, is_in_file_of_deploy};
 use crate::rules::shared::start::{lacks_shell, start_in_script};
 
-/// Returns the help for a secret in a variable, naming the image's `_FILE` variable if it has one.
+/// Returns the help that moves a password in a variable into a Docker secret, with the image's `_FILE` variable if it
+/// has one. Most helps also offer just to keep the value out of Git.
+///
+/// The *holder* is the setting in which the password is written. A *receiver* is a variable of a service that gets it.
+/// They differ for `DB_PASS=hunter2` in an env file of the deploy, and `POSTGRES_PASSWORD: ${DB_PASS}` in the stack.
 pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Help {
     let names = PasswordNames::of(exposure, stack, context);
     let secret = names.secret.as_str();
-    let as_variable = || out_of_git(exposure, stack, context);
+    let keep_out_of_git = || out_of_git(exposure, stack, context);
     let Some(holder) = &names.holder else {
         let removal = "remove the password from this line".to_owned();
-        return read_by_application(secret, &[], removal).or_maybe(as_variable());
+        return read_by_application(secret, &[], removal).or_maybe(keep_out_of_git());
     };
 
-    // The variable of the service, which has another name if it gets the password from an anchor or from the deploy.
     let receiver = names.only_receiver();
     let name = receiver.map_or(&holder.name, |it| &it.variable).as_str();
     let service = names.service.as_ref().and_then(|it| stack.service(it));
+    // A secret can replace the whole variable, unless the password is only a part of it, as in a URL.
     let is_replaceable =
         names.replaceable(exposure).is_some() && receiver.is_none_or(|it| !it.has_more);
+    // The variable takes a path, but was given the password itself.
     if is_replaceable && name.ends_with("_FILE") {
         return name_the_file(service, name, secret);
     }
@@ -40,7 +45,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
     let further = further_steps(exposure, &names, stack);
     let further: Vec<_> = further.iter().map(String::as_str).collect();
     let removal = removal_step(&holder.name, holder.is_only_password);
-    // An edit of the service leaves the password in the line from which its variable got it.
+    // If the service gets the password from another line, editing the service leaves it there. A last step removes it.
     let is_passed_on = is_in_file_of_deploy(exposure, stack) || name != holder.name;
     let place = if holder.is_only_password { "from" } else { "in" };
     let leftover = is_passed_on.then(|| format!("{removal} {place} this file"));
@@ -48,10 +53,11 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
         let help = further.iter().fold(help, |help, step| help.and_maybe(Some(*step)));
         help.and_maybe(leftover.clone())
     };
-    let of_env_file = || as_variable().filter(|_| exposure.section == Section::EnvFile);
+    let untrack_env_file = || keep_out_of_git().filter(|_| exposure.section == Section::EnvFile);
 
+    // Some programs read the value from a fixed path, and need no variable for it.
     if let Some(help) = service.and_then(|it| mount_in_place(it, name, secret)) {
-        return with_steps(help).or_maybe(of_env_file());
+        return with_steps(help).or_maybe(untrack_env_file());
     }
 
     match service.map(|it| (it, file_support(it, name))) {
@@ -62,10 +68,13 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
                     .format
                     .get_or_insert("the variable's whole value, and not only its password");
             }
+            // Suggest `NAME=value` or `NAME: value`, to match the line that has to be edited.
             let place = receiver.filter(|_| is_passed_on).map_or(exposure.span, |it| it.span);
             let separator = separator(place, name, context);
-            with_steps(use_file_variable(&reader, name, secret, separator)).or_maybe(of_env_file())
+            with_steps(use_file_variable(&reader, name, secret, separator))
+                .or_maybe(untrack_env_file())
         }
+        // The image has a `_FILE` variable, but the service may skip the start script that reads it.
         Some((_, FileSupport::Bypassed(file))) if is_replaceable => {
             let step = format!(
                 "make its command set {} from {}; with a command or an entrypoint of its own, the \
@@ -82,7 +91,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
             };
             read_then_remove(secret, "read by the command", step, &further, vec![removal])
                 .and_maybe(leftover)
-                .or_maybe(as_variable())
+                .or_maybe(keep_out_of_git())
         }
         Some((service, FileSupport::Lacks { since, .. })) if is_replaceable => {
             let upgrade = since.map(|it| {
@@ -90,20 +99,24 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
                     .with_cost(CostRole::Consequence, "it can read this value from a file")
             });
             let help = with_steps(without_file_variable(service, name, secret));
-            help.or_maybe(upgrade).or_maybe(as_variable())
+            help.or_maybe(upgrade).or_maybe(keep_out_of_git())
         }
+        // Several services can use a variable of the deploy, and each needs its own edit.
         _ if is_in_file_of_deploy(exposure, stack) && holder.is_only_password => {
-            edit_receivers(&names, &further, leftover, stack, context).or_maybe(as_variable())
+            edit_receivers(&names, &further, leftover, stack, context).or_maybe(keep_out_of_git())
         }
-        _ => read_by_application(secret, &further, removal).or_maybe(as_variable()),
+        _ => read_by_application(secret, &further, removal).or_maybe(keep_out_of_git()),
     }
 }
 
 /// The number of variables that get a step of their own in one help.
 const MOST_EDITS: usize = 5;
 
-/// Returns the help for a variable of the deploy. Once the `last` step removes it, Docker rejects `${NAME:?}`, and
-/// passes an empty value for `${NAME}`. So each variable of a service that uses it has to go first.
+/// Returns the help for a password in an env file of the deploy, with a step for each *receiver*: a variable of a
+/// service that uses it, such as `POSTGRES_PASSWORD: ${DB_PASS}`.
+///
+/// Those steps come before the `last` one, which removes the password. After that, Docker rejects `${DB_PASS:?}`, and
+/// passes an empty value for `${DB_PASS}`. `further` has the steps for health checks, commands and scripts.
 fn edit_receivers(
     names: &PasswordNames,
     further: &[&str],
@@ -113,12 +126,13 @@ fn edit_receivers(
 ) -> Help {
     let secret = names.secret.as_str();
     let mut steps = Vec::new();
-    let mut is_exact = !names.receivers.is_empty();
+    // Unless each receiver is known to have a `_FILE` variable, the help has to ask for a change of the application.
+    let mut all_read_files = !names.receivers.is_empty();
     for receiver in names.receivers.iter().take(MOST_EDITS) {
         if let Some(edit) = exact_edit(receiver, secret, stack, context) {
             steps.extend(edit);
         } else {
-            is_exact = false;
+            all_read_files = false;
             let removal = removal_step(&receiver.variable, !receiver.has_more);
             let place = if receiver.has_more { "in" } else { "from" };
             steps.push(format!(
@@ -129,19 +143,20 @@ fn edit_receivers(
     }
     steps.dedup();
     if names.receivers.len() > MOST_EDITS {
-        is_exact = false;
+        all_read_files = false;
         steps.push("do the same wherever else the stack uses this variable".to_owned());
     }
     steps.extend(last);
 
-    if is_exact {
+    if all_read_files {
         let further = further.iter().map(|it| (*it).to_owned());
         return use_secret(secret, further.chain(steps)).of_kind("read by each image");
     }
     read_then_remove(secret, READ_BY_APPLICATION, application_step(secret), further, steps)
 }
 
-/// Returns the steps that make a `receiver` read a `secret`, if its image takes a file with only the password.
+/// Returns the steps that replace a `receiver`, a service's variable that gets a password, with the `_FILE` variable of
+/// its image. Returns `None` unless the `secret` can hold just the password.
 fn exact_edit(
     receiver: &Receiver,
     secret: &str,
@@ -150,6 +165,7 @@ fn exact_edit(
 ) -> Option<Vec<String>> {
     let name = receiver.variable.as_str();
     let reader = file_support(stack.service(&receiver.service)?, name).reader()?;
+    // The file would need more than the password: the URL around it, or a format that the image demands.
     if receiver.has_more || reader.format.is_some() {
         return None;
     }
@@ -160,12 +176,14 @@ fn exact_edit(
     Some(steps)
 }
 
-/// Returns the steps for all else that needs a password: health checks, commands, the other services that get it, and
-/// the scripts of the deploy.
+/// Returns the steps for everything else that needs a password once it moves into a secret: health checks, commands,
+/// the other services that get it, and the scripts of the deploy.
 fn further_steps(exposure: &Exposure, names: &PasswordNames, stack: &Stack) -> Vec<String> {
     let mut steps = Vec::new();
+    // A health check or a command can read the container's variable, as in `$$DB_PASSWORD`.
     for receiver in names.receivers.iter().take(MOST_READERS) {
         let Some(service) = stack.service(&receiver.service) else { continue };
+        // The step names the service only if it isn't that of the finding.
         let is_own = exposure.service.as_ref() == Some(&receiver.service);
         steps.extend(
             reading_parts(service, &receiver.variable)
@@ -174,9 +192,9 @@ fn further_steps(exposure: &Exposure, names: &PasswordNames, stack: &Stack) -> V
         );
     }
 
-    let is_of_deploy = is_in_file_of_deploy(exposure, stack);
-    // With a single `$`, the deploy itself writes the value into a health check or a command.
-    let variable = names.holder.as_ref().filter(|_| is_of_deploy).map(|it| &it.name);
+    let is_deploy_variable = is_in_file_of_deploy(exposure, stack);
+    // With a single `$`, Docker writes a variable of the deploy into the health check or the command itself.
+    let variable = names.holder.as_ref().filter(|_| is_deploy_variable).map(|it| &it.name);
     for used in stack.variables.iter().filter(|it| Some(&it.name) == variable) {
         let [section, service, key, ..] = &used.path[..] else { continue };
         let part = match (section.as_str(), key.as_str()) {
@@ -190,7 +208,7 @@ fn further_steps(exposure: &Exposure, names: &PasswordNames, stack: &Stack) -> V
     steps.dedup();
 
     if names.receivers.iter().any(|it| it.service != names.receivers[0].service) {
-        let sharing = if is_of_deploy { "uses this variable" } else { "shares this line" };
+        let sharing = if is_deploy_variable { "uses this variable" } else { "shares this line" };
         steps.push(format!("give the secret to each service that {sharing}"));
     }
     steps.extend(script_step(exposure, stack));
@@ -418,6 +436,7 @@ pub(super) fn move_to_deploy(exposure: &Exposure, stack: &Stack, context: &RuleC
         .with_cost(CostRole::Consequence, STILL_INSPECTABLE)
 }
 
+/// Returns the help that replaces a password in a stack file with a required variable, such as `${DB_PASSWORD:?}`.
 fn use_deploy_variable(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Help {
     if exposure.leak.in_default {
         return "replace the default with `:?`, and set the variable for the deploy".into();

@@ -48,8 +48,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the first pipeline in a service's command that runs what it downloads, as `curl URL | sh` does.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let line = commands(service);
+    // For each pipeline with a download: the index of the item of `entrypoint` or `command` that has it, and the
+    // program.
     let mut downloads = FxHashMap::default();
 
     for command in &line.commands {

@@ -133,7 +133,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     check_options(service, stack, context);
 }
 
-/// Reports the variables that turn off a login.
+/// Reports the variables under `environment` that turn off a login, such as `POSTGRES_HOST_AUTH_METHOD: trust`. Those
+/// from an `env_file` are not checked.
 fn check_variables(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for variable in service.environment.iter().filter(|it| it.env_file.is_none()) {
         let FieldValue::Known(value) = FieldValue::of(&variable.value) else { continue };
@@ -211,11 +212,12 @@ fn password_help(service: &Service, name: &str, setting: &str) -> Help {
     Help::from(action).and_maybe(health_check_step(service).filter(|_| protects_http))
 }
 
-/// Reports the APIs that listen on a published port.
+/// Reports an admin API without a login that a variable such as `KONG_ADMIN_LISTEN` opens on a published port.
 fn check_apis(service: &Named<Service>, context: &mut RuleContext) {
     for (name, ports) in APIS {
         let variable = service.environment.iter().find(|it| it.name.value == *name);
         let Some(address) = variable.and_then(|it| it.value.as_ref()) else { continue };
+        // Nobody else can reach listeners that are `off` or on a loopback address, and an unknown one may be either.
         if FieldValue::of(address).is_unknown() || address.value.split(',').all(is_inner) {
             continue;
         }
@@ -459,8 +461,9 @@ fn check_published_page(service: &Named<Service>, stack: &Stack, context: &mut R
         .help(help);
 }
 
-/// Says how to turn on the login of an `image`, if it has one.
+/// Says how to turn on the login of an `image` that has none by default. Returns `None` if no setting for it is known.
 fn login_help(service: &Service, image: &str) -> Option<Help> {
+    // `open` lists the variables and options that can add a login.
     let login = program_for_image(image)?.open.as_ref()?;
     let setting = login.variables.first().or(login.options.first())?;
     let help = match LOGINS.iter().find(|(known, _)| known == setting) {
@@ -471,6 +474,7 @@ fn login_help(service: &Service, image: &str) -> Option<Help> {
     let help = help
         .and_maybe(health_check_step(service))
         .with_cost(CostRole::Consequence, "all its clients then need credentials");
+    // Without a variable, the login needs an option, and a new `command` replaces the image's default arguments.
     Some(match default_arguments_step(service).filter(|_| login.variables.is_empty()) {
         Some(step) => help.with_cost(CostRole::Step, &step),
         None => help,

@@ -59,25 +59,28 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports each Traefik router that listens only on the plain HTTP entry point, with neither TLS nor a redirect.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(labels) = labels_of(service, stack) else { return };
     for router in labels.of_protocol(TraefikProtocol::Http, TraefikSection::Routers) {
-        let Some(list) = router.node.child("entrypoints") else { continue };
-        let mut points = traefik_routing_table(stack)
+        let Some(entry_points) = router.node.child("entrypoints") else { continue };
+        let mut entry_point_options = traefik_routing_table(stack)
             .proxies()
             .flat_map(|it| it.entry_points_of(router))
             .filter_map(|it| it.options);
-        let is_handled = router.may_have("tls")
+        // Any middleware may redirect to HTTPS. Traefik's options can also give the entry point TLS or a redirect.
+        let may_be_encrypted = router.may_have("tls")
             || router.may_have("middlewares")
-            || points.any(|it| it.has("http.tls") || it.has("http.redirections"));
+            || entry_point_options.any(|it| it.has("http.tls") || it.has("http.redirections"));
 
-        if matches!(list.written(), "web" | "http") && !is_handled {
+        // `web` and `http` are the customary names of the entry point without TLS.
+        if matches!(entry_points.written(), "web" | "http") && !may_be_encrypted {
             let message = format!(
                 "Traefik does not encrypt requests to the router {}",
                 backticked(router.name())
             );
             context
-                .report(list.value_at.place, message)
+                .report(entry_points.value_at.place, message)
                 .help("use the entry point with TLS, such as `websecure`, or redirect to it; check its name in Traefik's options");
         }
     }

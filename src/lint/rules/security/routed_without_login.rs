@@ -207,13 +207,15 @@ fn suggests_private_host(written: &str) -> bool {
     words.any(|word| PRIVATE_LABELS.iter().any(|it| it.eq_ignore_ascii_case(word)))
 }
 
-/// Whether a host is a single word, a private address, or has a label such as `lan`. A variable alone is no sign of that.
+/// Whether a host may be out of reach from the internet: a single word, a private address, or a name such as
+/// `metrics.lan`.
 fn is_private(host: &str) -> bool {
     if let Ok(address) = host.parse::<std::net::Ipv4Addr>() {
         return address.is_private() || address.is_loopback();
     }
 
-    // These services resolve a name to the address in it.
+    // These services resolve a name to the address in it, as in `app.192.168.0.2.nip.io`. If it has no readable
+    // address, that may be a private one.
     if let Some(name) =
         [".nip.io", ".sslip.io", ".traefik.me"].iter().find_map(|it| host.strip_suffix(it))
     {
@@ -224,9 +226,12 @@ fn is_private(host: &str) -> bool {
             .map_or(true, |it| it.is_private() || it.is_loopback());
     }
 
-    (!host.contains('.') && !has_unknown_part(host))
-        || host.ends_with(".ts.net")
-        || host.split('.').skip(1).any(|it| PRIVATE_LABELS.contains(&it))
+    // A variable such as `${HOST}` can stand for a whole public name.
+    let is_single_word = !host.contains('.') && !has_unknown_part(host);
+    let is_on_tailscale = host.ends_with(".ts.net");
+    // The first label doesn't count, because `test.example.com` is public.
+    let has_private_domain = host.split('.').skip(1).any(|it| PRIVATE_LABELS.contains(&it));
+    is_single_word || is_on_tailscale || has_private_domain
 }
 
 /// Whether the service runs a known page or API, and nothing in the stack sets up its login.

@@ -52,7 +52,10 @@ pub(crate) fn clusters(stack: &Stack) -> Vec<Members<'_>> {
     found
 }
 
-/// Returns those `services` of one image and family that form a cluster.
+/// Returns those of the `services` that form a cluster. They all have the same image, and the same `family`: a MongoDB
+/// replica set, a numbered name such as `etcd1`, or neither.
+///
+/// `mentions` says which services the variables and commands of the stack name.
 fn cluster_among<'a>(
     mut services: Members<'a>,
     family: &Family,
@@ -61,6 +64,8 @@ fn cluster_among<'a>(
     match family {
         Family::ReplicaSet(_) => services,
         Family::Numbered { .. } => {
+            // Plain workers have numbered names too, so a cluster needs another sign: a program with peers, a list such
+            // as `etcd1,etcd2`, or members that name each other.
             let is_cluster = services.iter().any(|it| is_clustered_program(it))
                 || mentions.lists_several(&services)
                 || !mentions.mutual(&services).is_empty();
@@ -88,6 +93,8 @@ enum Family<'a> {
 }
 
 impl<'a> Family<'a> {
+    /// Returns what a service would have in common with the other members of its cluster: MongoDB's `--replSet`, or
+    /// else its name without the part that numbers it.
     fn of(service: &'a Named<Service>) -> Self {
         let options = command_line(service).flat_map(|it| words(it));
         if let Some(set) = options.skip_while(|it| *it != "--replSet").nth(1) {
@@ -95,12 +102,14 @@ impl<'a> Family<'a> {
         }
 
         let name = service.name.value.as_str();
+        // As in `db-a` and `db-b`.
         if let Some((before, letter)) = name.rsplit_once(['-', '_'])
             && letter.len() == 1
         {
             return Self::Numbered { before, after: "" };
         }
 
+        // As in `etcd1` and `etcd2`, or `node1-data` and `node2-data`.
         let is_digit = |it: char| it.is_ascii_digit();
         name.rsplit_once(is_digit).map_or(Self::Other, |(before, after)| Self::Numbered {
             before: before.trim_end_matches(is_digit).trim_end_matches(['-', '_']),
@@ -123,7 +132,9 @@ fn is_clustered_program(service: &Service) -> bool {
         let host = text.split_once("://").and_then(|(_, rest)| rest.split('/').next());
         host.is_some_and(|it| it.contains("..."))
     };
+    // Elasticsearch's `discovery.type=single-node` looks like a setting for clustering, but turns that off.
     let is_single_node = || settings(service).any(|it| it == "single-node");
+    // The nodes of a RabbitMQ cluster share this secret.
     let has_erlang_cookie =
         || service.environment.iter().any(|it| it.name.contains("ERLANG_COOKIE"));
     let has_peers = |product: &Product| {

@@ -23,17 +23,26 @@ pub struct DataDirectory<'a> {
 }
 
 impl<'a> DataDirectory<'a> {
-    /// Returns `None` if the program or its directory is not known, or its data can be lost without harm.
+    /// Finds the data directory of a service's program, such as `/var/lib/mysql`, and the mount that holds it. Returns
+    /// `None` if the program or its directory is not known, or its data can be lost without harm.
     pub fn of(spec: &'a ServiceSpec) -> Option<Self> {
         let container = &spec.task_template.container_spec;
         let known = image::recognize_image(&container.image).filter(RecognizedImage::is_keeper)?;
+        // A variable such as `PGDATA` overrides the default directory.
         let path = moved_directory(spec, &known).or_else(|| known.data())?.trim_end_matches('/');
+        // An unknown variable hides the directory.
+        if path.contains('$') {
+            return None;
+        }
+
+        // Take the innermost mount that contains the directory, or else one of a subdirectory.
         let above = lasting(spec)
             .filter(|it| path_contains(&it.target, path))
             .max_by_key(|it| it.target.len());
         let mount = above.or_else(|| lasting(spec).find(|it| path_contains(path, &it.target)));
 
-        // An option or a configuration file can name the directory of another mount.
+        // Without a mount, the data seems to be in the task. That is uncertain if an option or a config may name
+        // another directory, if a mount has an unknown target, or if the program uses the directory only when asked to.
         let mut arguments = container.args.iter().chain(&container.command);
         let may_be_set_elsewhere = arguments.any(|it| it.contains('/') && it != path)
             || (!container.configs.is_empty() && lasting(spec).next().is_some());
@@ -41,8 +50,7 @@ impl<'a> DataDirectory<'a> {
         let is_optional =
             || known.program().data.iter().any(|it| it.path == path && it.is_optional);
         let may_be_elsewhere = may_be_set_elsewhere || has_unknown_target() || is_optional();
-        (!path.contains('$') && (mount.is_some() || !may_be_elsewhere))
-            .then_some(Self { path, mount })
+        (mount.is_some() || !may_be_elsewhere).then_some(Self { path, mount })
     }
 
     /// Whether both have the same files. A volume on a file server keeps them under a new name.
@@ -94,20 +102,27 @@ pub fn storage(mount: &Mount) -> &str {
 
 /// Whether the program of the `new` spec finds the files that the one of the `old` spec has written.
 pub fn gets_same_data(old: &ServiceSpec, new: &ServiceSpec) -> bool {
-    let Some((was, is)) = DataDirectory::of(old).zip(DataDirectory::of(new)) else {
+    let Some((old_data, new_data)) = DataDirectory::of(old).zip(DataDirectory::of(new)) else {
         // The directory is not known, so each mount with data has to stay.
         return data_mounts(old).next().is_some()
             && data_mounts(old)
                 .all(|before| lasting(new).any(|it| storage(it) == storage(before)));
     };
-    let Some((before, after)) = was.location().zip(is.location()) else { return false };
+    // A `path` is in the container, and a location is in the volume or on the node. Data in the task has no location,
+    // and ends with it.
+    let Some((before, after)) = old_data.location().zip(new_data.location()) else { return false };
 
-    // A version whose directory is above that of another looks for the other's files below it.
-    let is_below =
-        was.path.strip_prefix(is.path).is_some_and(|it| before == format!("{after}{it}"));
-    let is_above =
-        is.path.strip_prefix(was.path).is_some_and(|it| after == format!("{before}{it}"));
-    was.has_location_of(&is)
+    // PostgreSQL 18 has `/var/lib/postgresql`, and looks for the files of 17 in `data` below it. Such nested
+    // directories count as the same, unless a variable such as `PGDATA` changes too.
+    let is_below = old_data
+        .path
+        .strip_prefix(new_data.path)
+        .is_some_and(|it| before == format!("{after}{it}"));
+    let is_above = new_data
+        .path
+        .strip_prefix(old_data.path)
+        .is_some_and(|it| after == format!("{before}{it}"));
+    old_data.has_location_of(&new_data)
         || ((is_below || is_above) && chosen_directory(old) == chosen_directory(new))
 }
 

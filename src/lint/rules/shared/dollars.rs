@@ -25,8 +25,8 @@ pub(crate) struct PasswordHash {
 }
 
 impl PasswordHash {
-    /// Returns the hash that contains `at`. It extends to the end of the word, so it covers the
-    /// rest of a comma-separated list of users.
+    /// Returns the password hash, such as `$apr1$salt$hash`, of which the apparent variable at `at` is a part. It
+    /// extends to the end of the word, so it covers the rest of a comma-separated list of users.
     pub(crate) fn around(at: Span, context: &RuleContext) -> Option<Self> {
         let text = context.whole_text(at);
         let is_end = |c: char| c.is_whitespace() || matches!(c, '"' | '\'' | '`' | '{' | '}');
@@ -37,14 +37,15 @@ impl PasswordHash {
             HASH_PREFIXES.iter().filter_map(|it| Some((word.find(it)?, *it))).min()?;
         let span = Span::new(at.source, start + from, end);
 
-        // `$1` may be an argument of a script.
+        // A short word such as `$1$2` is more likely to be the arguments of a script.
         let is_short = scheme.as_bytes()[1].is_ascii_digit() && end - span.start() < SHORTEST;
-        let is_whole = !is_short && span.start() <= at.start();
+        // A variable before the prefix, as in `$USER:$apr1$…`, is a real one.
+        let is_in_hash = !is_short && span.start() <= at.start();
 
-        // The key is in the same word, or in the one before it.
+        // The name of a Traefik label is in the same word (`name=value`), or in the one before it (`name: value`).
         let mut words = text[..span.start()].split_whitespace().rev().take(2);
         let is_of_traefik = words.any(|it| it.to_ascii_lowercase().contains(".basicauth.users"));
-        is_whole.then(|| Self { span, is_of_traefik, scheme: scheme.replace('$', "$$") })
+        is_in_hash.then(|| Self { span, is_of_traefik, scheme: scheme.replace('$', "$$") })
     }
 
     /// Returns advice that shows only the prefix, because the rest of the hash is secret.
@@ -102,22 +103,32 @@ fn is_of_container(it: &VariableUse, stack: &Stack, context: &RuleContext) -> bo
     service.environment.iter().any(has) || sets_variable(context.text(it.place.span), &it.name)
 }
 
-/// Whether a shell in the container reads the text that has a variable, which is in a command or a health check.
-pub(crate) fn is_read_by_shell(it: &VariableUse, stack: &Stack, context: &RuleContext) -> bool {
-    let [_, name, key, ..] = it.path.as_slice() else { return false };
+/// Whether a shell in the container reads the command or health check that has this `variable`. Only then would
+/// `$$NAME` be expanded there.
+pub(crate) fn is_read_by_shell(
+    variable: &VariableUse,
+    stack: &Stack,
+    context: &RuleContext,
+) -> bool {
+    // The path is like `services.web.command`.
+    let [_, name, key, ..] = variable.path.as_slice() else { return false };
     let Some(service) = stack.service(name) else { return false };
-    if sets_variable(context.text(it.place.span), &it.name) {
+    // A text that assigns the variable, as in `for NAME in …`, is a shell script.
+    if sets_variable(context.text(variable.place.span), &variable.name) {
         return true;
     }
 
     if key == "healthcheck" {
         let words: Vec<_> =
             service.healthcheck.iter().flat_map(|it| &it.test).map(|it| it.as_str()).collect();
+        // The check is in shell form, or starts a shell itself, as `[CMD, sh, -c, …]` does.
         return words.first() == Some(&"CMD-SHELL")
             || words.windows(2).any(|pair| is_shell(pair[0]) && pair[1].starts_with('-'));
     }
-    let is_script =
-        |word: &Text| word.span().contains(it.span) || it.place.span.contains(word.span());
+    // The script can be one item of a list, or a part of a `command` that is written as one string.
+    let is_script = |word: &Text| {
+        word.span().contains(variable.span) || variable.place.span.contains(word.span())
+    };
     shell_script(service).is_some_and(|script| is_script(script.text))
 }
 

@@ -42,8 +42,10 @@ struct KeptVariable<'a> {
     is_needed: bool,
 }
 
-/// Adds the warning to the help and the fix of each finding that would change such a variable.
+/// Adds a warning to the help and the fix of each finding that would change a variable which a program reads only at
+/// its first start, such as `POSTGRES_USER`. An existing volume keeps the old value.
 pub fn warn_about_kept_values(findings: &mut [Finding<Stated>], stack: &Stack) {
+    // The variables are collected only once a finding needs them.
     let mut kept = None;
     for finding in findings.iter_mut().filter(|it| it.has_help() && may_change_value(it)) {
         let kept = kept.get_or_insert_with(|| kept_variables(stack));
@@ -96,12 +98,13 @@ pub enum FirstValues<'a> {
 }
 
 impl<'a> FirstValues<'a> {
-    /// Returns `None` if each task of a `known` program starts from nothing.
+    /// Returns where a `known` program stores the values of its first start, such as its admin password. Returns `None`
+    /// if they don't outlast a task.
     pub fn of(service: &'a Service, known: &RecognizedImage) -> Option<Self> {
         let has_variable =
             |prefix: &str| service.environment.iter().any(|it| it.name.starts_with(prefix));
         let program = known.program();
-        // Without a fixed name, each task of RabbitMQ creates new data on the volume.
+        // RabbitMQ stores its data by host name. Without a fixed one, each task creates new data on the volume.
         let has_name =
             service.hostname.as_ref().is_some_and(|it| {
                 !it.value.contains(".Task.ID") && !it.value.contains(".Task.Name")
@@ -111,8 +114,10 @@ impl<'a> FirstValues<'a> {
         }
 
         match &program.first_start_store {
+            // A program such as Keycloak uses an external database if it has an address, and otherwise its own files.
             Some(store) if has_variable(&store.address) => Some(Self::InDatabase(&store.address)),
             Some(store) => {
+                // An anonymous volume has no source, and the next task doesn't get it.
                 let mount = innermost_mount(service, &store.path).filter(|it| it.source.is_some());
                 mount.map(Self::OnMount)
             }
@@ -163,22 +168,28 @@ fn is_needed_password(known: &RecognizedImage, name: &str) -> bool {
 }
 
 impl KeptVariable<'_> {
+    /// Whether following the help of a `finding` changes the value that this variable had at the program's first start.
+    ///
+    /// If the variable is a password that the program needs (`is_needed`) and never got, there was no first start.
     fn is_changed_by(&self, finding: &Finding<Stated>, stack: &Stack) -> bool {
+        // These rules point at the variable whose value they change.
         if ABOUT_VALUE.contains(&finding.rule) {
             // With a name that it ignores, such as `POSTGRES_PASSWORD__FILE`, the program has no password.
             let is_ignored = finding.rule == secrets::file_variable_unsupported::RULE.id;
             return self.is_at(finding.span) && !(is_ignored && self.is_needed);
         }
+        // The help supplies the password that was missing.
         if supplies_value(finding) && self.is_needed && self.variable.place.is_unset() {
             return false;
         }
 
-        // These findings are about a variable of the deploy, which any service can use.
+        // The other findings are about a variable of the deploy, at its line in an env file or at a use in any service.
         let lines = stack.tool.misread_lines.iter().map(|it| (it.span, &it.name));
         let uses = stack.variables.iter().map(|it| (it.span, &it.name));
         let Some((_, name)) = lines.chain(uses.clone()).find(|(it, _)| *it == finding.span) else {
             return self.is_at(finding.span);
         };
+        // This variable gets that value as a bare `NAME` under `environment`, or through `${NAME}`.
         let is_passed = self.variable.from_shell || self.variable.value.is_none();
         (is_passed && self.variable.name.value == *name)
             || uses.into_iter().any(|(span, used)| used == name && self.is_at(span))

@@ -28,8 +28,8 @@ pub(crate) fn drop_version(context: &RuleContext) -> Option<Patch> {
     others.iter().try_fold(first.clone()?, |all, it| all.and(it.clone()?))
 }
 
-/// Declares an object that a service uses at the top level of its file. Secrets, configs and
-/// [shared networks](is_shared_network) are declared as external.
+/// Returns the edit that declares the object `name` in a top-level `section` of the file `source`, such as `volumes`.
+/// Secrets, configs and [shared networks](is_shared_network) are declared as external.
 pub(crate) fn declare(
     context: &RuleContext,
     source: SourceId,
@@ -44,11 +44,12 @@ pub(crate) fn declare(
         "networks" if is_shared_network(name, context) => external(),
         _ => YamlFragment::Inline("{}".to_owned()),
     };
+    // The Compose schema has only these characters for the names of top-level objects.
     let is_allowed = |it: char| it.is_ascii_alphanumeric() || "._-".contains(it);
     if name.is_empty() || !name.chars().all(is_allowed) {
         return None;
     }
-    // One text can't have the section twice.
+    // A deploy can join files, as with `-c <(cat common.yml stack.yml)`, and the result can't have the section twice.
     let mut joined = context.stack().into_iter().flat_map(|it| it.files_joined_with(source));
     if joined.any(|it| it.document.root.get(section).is_some()) {
         return None;

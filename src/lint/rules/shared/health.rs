@@ -89,16 +89,19 @@ impl<'a> HealthCommand<'a> {
             || self.words().any(|it| matches!(it, "--resolve" | "--connect-to" | "--unix-socket"))
     }
 
-    /// Returns whether the check may pass although one of its commands fails.
+    /// Returns whether the health check may pass although one of its commands fails, as `curl localhost || true` does.
     pub(crate) fn has_fallback(&self) -> bool {
         let is_success = |it: &ProgramInvocation| {
+            // A variable may be 0.
             let may_be_zero = |code: &str| code == "0" || code.starts_with("${");
             it.program() == "exit" && it.words.get(1).is_some_and(|code| may_be_zero(&code.text))
         };
+        // A fallback such as `|| exit 1` only passes the failure on.
         let fails = |it: &ProgramInvocation| {
             matches!(it.program(), "exit" | "false" | "kill") && !is_success(it)
         };
 
+        // The last command decides the result. One from a variable may be `true`.
         let always_passes = |it: &ProgramInvocation| {
             is_success(it) || matches!(it.program(), ":" | "true") || it.program().starts_with("${")
         };
@@ -106,6 +109,7 @@ impl<'a> HealthCommand<'a> {
         let has_case = self.line.split([' ', ';', '\n']).any(|it| it == "esac");
 
         let commands = &self.parsed.commands;
+        // A command after `||` can make up for a failure, and a condition of `if` only chooses a branch.
         commands.iter().any(|it| (it.is_fallback && !fails(it)) || it.is_condition)
             || commands.last().is_some_and(always_passes)
             || has_case

@@ -202,12 +202,14 @@ impl<'t> PlainValue<'t> {
             .map_or(USUAL_OFFSET, |(offset, _)| offset)
     }
 
-    /// Describes the value of a key that has items below it. If they line up with the value, that was meant as the
-    /// first item.
+    /// Describes a key's unquoted value that has lines like `- item` below it, which YAML reads as a part of the
+    /// string. If they line up with the value, that was probably meant as the first item of a list.
     fn outside_list(&self) -> JoinedItem {
-        let as_list = |node: &Node| Vec::from_iter(node.as_list().is_none().then(|| node.span()));
+        // With a schema that rejects anything but a list, the search finds the typing slip, such as a missing dash.
+        let expect_list =
+            |node: &Node| Vec::from_iter(node.as_list().is_none().then(|| node.span()));
         let is_aligned = self.items[0].indent() == self.first.indent();
-        if is_aligned && let Some(slip) = yaml::slip_in_value(self.text, self.span, &as_list) {
+        if is_aligned && let Some(slip) = yaml::slip_in_value(self.text, self.span, &expect_list) {
             return JoinedItem {
                 span: slip.span,
                 message: format!("{}, so YAML reads the list as one string", slip.message),

@@ -24,11 +24,15 @@ struct MountIndex {
 }
 
 impl MountIndex {
+    /// Returns the index of the stack's mounts and configs, which the fix that turns a mounted file into a config
+    /// needs. It is built on first use.
     fn of(stack: &Stack) -> &Self {
         stack.context.mounted_files.get_or_init(|| {
             let mut index = Self::default();
             for mount in stack.services.iter().flat_map(|it| &it.volumes) {
+                // Services that share a mount through an anchor have the same span.
                 *index.users.entry(mount.place.span).or_default() += 1;
+                // A config is named after the mount's target, so different files can be rivals for one name.
                 if let Some(name) = wanted_name(mount).filter(|_| can_be_config(mount, stack)) {
                     index
                         .rivals
@@ -64,7 +68,8 @@ pub(crate) fn can_be_config(mount: &Mount, stack: &Stack) -> bool {
             .is_some_and(|it| it.possible_configs.contains_key(text(mount.source.as_ref())))
 }
 
-/// Removes a mount, gives the service a config at the same path, and declares that with the relative path `file`.
+/// Returns the fix that removes the bind mount of a file, gives the service a config at the same path, and declares
+/// that config with the relative path `file`.
 pub(crate) fn replace_with_config(
     service: &Named<Service>,
     mount: &Mount,
@@ -74,7 +79,8 @@ pub(crate) fn replace_with_config(
     let stack = context.stack().filter(|it| can_be_config(mount, it))?;
     let source = mount.place.span.source;
     let item = context.editable_entry_at(mount.place.span)?;
-    // With a variable, another deploy can mount something else.
+    // With a variable or `~`, another deploy can mount something else. Removing the line would also affect other
+    // services that share it through an anchor, or bring back a mount that it overrides.
     if item.as_written().contains(['$', '~']) || is_shared_or_overriding(service, mount, stack) {
         return None;
     }
@@ -91,6 +97,7 @@ pub(crate) fn replace_with_config(
     let removal = item.remove()?;
     let comments = removed_comments(&removal, source, stack, context);
     let patch = removal.and(insertion.with_comments_above_item(&comments)?)?;
+    // A config that is reused already has its declaration.
     if MountIndex::of(stack).config_names.contains(&name) {
         return Some(patch);
     }
@@ -113,7 +120,8 @@ fn is_shared_or_overriding(service: &Named<Service>, mount: &Mount, stack: &Stac
     is_shared || lists.flatten().any(has_target)
 }
 
-/// Returns a free name for the config of a mount, or the name that another mount of the same file has got.
+/// Returns the name of the config that replaces a mount: that of an existing config for the same file, or else a free
+/// one such as `nginx_conf` or `nginx_conf-2`.
 fn config_name(service: &Service, mount: &Mount, stack: &Stack) -> Option<String> {
     let index = MountIndex::of(stack);
     let wanted = wanted_name(mount)?;
@@ -121,16 +129,22 @@ fn config_name(service: &Service, mount: &Mount, stack: &Stack) -> Option<String
 
     let with_same_file = index.configs_by_file.get(path).into_iter().flatten();
     let reusable = with_same_file.map(|it| &stack.configs[*it]).find(|config| {
-        config.name.starts_with(&wanted)
-            && config.name.span().source == mount.place.span.source
-            && config.template_driver.is_none()
-            && service.configs.iter().all(|it| text(it.source.as_ref()) != config.name.value)
+        // This fix would have chosen such a name for another mount of the file.
+        let has_fitting_name = config.name.starts_with(&wanted);
+        // Another stack file may not be a part of every deploy.
+        let is_in_same_file = config.name.span().source == mount.place.span.source;
+        // A template would give the container other content than the mount did.
+        let is_plain = config.template_driver.is_none();
+        let is_new_to_service =
+            || service.configs.iter().all(|it| text(it.source.as_ref()) != config.name.value);
+        has_fitting_name && is_in_same_file && is_plain && is_new_to_service()
     });
     if let Some(config) = reusable {
         return Some(config.name.value.clone());
     }
 
-    // Fixes in several files are applied together, so each leaves a name for the mounts before it.
+    // Several files can want the same name, and their fixes are applied together. So the nth of these rivals takes the
+    // nth free name.
     let position = index.rivals.get(&wanted)?.get_index_of(path)?;
     let numbered = (2..u32::MAX).map(|number| format!("{wanted}-{number}"));
     let names = std::iter::once(wanted.clone()).chain(numbered);

@@ -45,20 +45,23 @@ pub(crate) struct MissingFile<'a> {
     pub line: usize,
 }
 
-/// Returns the mounted files of a service that have `start`, and whose settings reach its program as they are written.
+/// Returns the mounted files of a service that contain `start`, such as `/run/secrets/`, and whose settings reach its
+/// program as they are written.
 pub(crate) fn settings_with<'a>(
     start: &str,
     service: &Service,
     stack: &'a Stack,
 ) -> Vec<MountedText<'a>> {
     let mut files = mounted_texts::of_service(service, stack);
-    files.retain(|file| {
-        file.text.contains(start)
-            && !is_script(file, service)
-            && !is_for_other_containers(file.text)
-            && !CONDITIONS.iter().any(|it| file.text.contains(it))
-            && !stack.context.builds.rewrites(&file.path)
-    });
+    files.retain(|file| file.text.contains(start));
+    // A script can test whether a path exists before it reads it.
+    files.retain(|file| !is_script(file, service));
+    // The paths in a mounted stack file are those of the containers that it describes.
+    files.retain(|file| !is_for_other_containers(file.text));
+    // A template with `{{ if` may leave the line out.
+    files.retain(|file| !CONDITIONS.iter().any(|it| file.text.contains(it)));
+    // A script may change the file before it is deployed.
+    files.retain(|file| !stack.context.builds.rewrites(&file.path));
     files
 }
 
@@ -72,7 +75,8 @@ pub(crate) fn is_shared(file: &MountedText, stack: &Stack) -> bool {
     stack.services.iter().filter(|it| mounts_it(it)).nth(1).is_some()
 }
 
-/// Returns the literal paths in a `file` that begin with `start`, and that the containers of a service lack.
+/// Returns the literal paths in a `file` of settings that begin with `start`, such as `/run/secrets/`, and that the
+/// containers of a service lack.
 pub(crate) fn missing_files<'a>(
     start: &str,
     file: &MountedText<'a>,
@@ -81,6 +85,7 @@ pub(crate) fn missing_files<'a>(
 ) -> Vec<MissingFile<'a>> {
     let mounts = ContainerMounts::of(service, stack);
     let may_be_there = |path: &str| {
+        // Docker creates the directories above a mount.
         let has_mount_below =
             mounts.all.iter().any(|it| it.target.starts_with(&format!("{path}/")));
         // In most images, `/var/run` is a link to `/run`.
@@ -99,10 +104,12 @@ pub(crate) fn missing_files<'a>(
         .into_iter()
         .any(|it| file_extension(it) == Some("properties"));
     for (line, code) in without_comments(file.text) {
+        // In a Java properties file, `!` starts a comment too.
         if is_properties && code.trim_start().starts_with('!') {
             continue;
         }
         let paths = code.match_indices(start).filter_map(|(at, _)| literal_path(code, at));
+        // A line such as `include_if_exists PATH` works without the file.
         for path in paths.filter(|_| !is_optional(code)) {
             if missing.iter().all(|it| it.path != path) && !may_be_there(path) {
                 missing.push(MissingFile { path, line });

@@ -26,7 +26,8 @@ pub(crate) fn node_mounts(service: &Service) -> impl Iterator<Item = &Text> {
     sources.filter(|it| OF_NODE.contains(&it.trim_end_matches('/')))
 }
 
-/// Returns the mount because of which the tasks of a global service give different answers on a port.
+/// Returns the mount, such as `/proc`, because of which each task of a global service answers only about its own node,
+/// as an exporter of metrics does. Returns `None` if any task can serve a request on this `port`.
 pub(crate) fn speaks_for_node(service: &Service, port: Option<u32>) -> Option<&Text> {
     if !service.is_global() {
         return None;
@@ -43,11 +44,13 @@ pub(crate) fn speaks_for_node(service: &Service, port: Option<u32>) -> Option<&T
     // A reverse proxy uses the socket to find the services of the whole swarm.
     let is_proxy = recognized_image(service).is_some_and(|it| it.product.kind == Kind::Proxy)
         || service.ports.iter().flat_map(|it| &it.published).any(|it| matches!(it.value, 80 | 443));
+    // A socket proxy with a variable such as `SERVICES=1` passes on requests about the whole swarm.
     let mut variables =
         service.environment.iter().filter(|it| OF_SWARM.contains(&it.name.as_str()));
     let serves_swarm = variables.any(|variable| {
         FieldValue::of(&variable.value).may_be(|value| value == "1" || value == "true")
     });
-    (!is_proxy && !serves_swarm && !port.is_some_and(|it| INTAKE_PORTS.contains(&it)))
-        .then_some(mount)
+    // Any task can receive logs, metrics or traces.
+    let only_receives = port.is_some_and(|it| INTAKE_PORTS.contains(&it));
+    (!is_proxy && !serves_swarm && !only_receives).then_some(mount)
 }

@@ -34,7 +34,8 @@ struct Guess {
 }
 
 impl Dependencies {
-    /// Takes them from the calls of a stack, from `depends_on`, and from its migrations.
+    /// Works out which services of a stack have to be updated before which. The evidence is `depends_on`, the addresses
+    /// that services connect to (`calls`), and the services that migrate a database.
     pub fn of(stack: &Stack, calls: &[ServiceCall]) -> Self {
         let mut found = Self::default();
         for service in &stack.services {
@@ -53,7 +54,9 @@ impl Dependencies {
                 .extend(members.iter().map(|it| (full_name(&it.name, stack), first.clone())));
         }
 
-        // A migration needs its database, but hardly the application whose address is in the same file.
+        // An address in a shared env file is only a guess, which is dropped if it makes a cycle, so stronger evidence
+        // goes first. The likely guesses show which database a migration needs. The others could make it wait for its
+        // own application, whose address is in the same file.
         let (likely, others) = guesses(stack, calls).into_iter().partition(|it| it.is_likely);
         found.add_unless_circle(likely);
         found.add_unless_circle(unnamed_needs(stack));
@@ -98,19 +101,23 @@ impl Dependencies {
         }
     }
 
-    /// Puts each migration before the other users of its database, and before the program that it belongs to.
+    /// Orders each service that migrates a database before the other users of that database, and before the program
+    /// that it belongs to.
     fn add_migrations(&mut self, stack: &Stack) {
         let (migrations, others): (Vec<_>, Vec<_>) =
             stack.services.iter().partition(|it| is_migration(it));
 
         for migration in migrations {
             let own = full_name(&migration.name, stack);
+            // What the migration needs, which is usually its database.
             let needed: BTreeSet<String> = self.before(&own).map(str::to_owned).collect();
             for other in &others {
                 let user = full_name(&other.name, stack);
-                let follows = other.image.as_deref() == migration.image.as_deref()
-                    || self.before(&user).any(|it| needed.contains(it));
-                if follows && !needed.contains(&user) {
+                let is_same_program = other.image.as_deref() == migration.image.as_deref();
+                let needs_migration =
+                    is_same_program || self.before(&user).any(|it| needed.contains(it));
+                // A service that the migration itself needs has to stay before it.
+                if needs_migration && !needed.contains(&user) {
                     self.add(user, own.clone());
                 }
             }
@@ -118,7 +125,8 @@ impl Dependencies {
         }
     }
 
-    /// Adds the guesses that would not be part of a circle.
+    /// Adds guessed dependencies to the update order, except those that would be in a *circle*: a group of services
+    /// that all need each other, and so have no order. The members of a cluster count as one unit.
     fn add_unless_circle(&mut self, guesses: Vec<Guess>) {
         if guesses.is_empty() {
             return;
@@ -131,6 +139,7 @@ impl Dependencies {
             .map(|it| graph.connect(self.unit(&it.caller), self.unit(&it.callee)))
             .collect();
 
+        // An edge is in a circle if both its ends are in the same strongly connected component.
         let circle_of = graph.circle_numbers();
         for (guess, [from, to]) in guesses.into_iter().zip(edges) {
             if circle_of[from] != circle_of[to] {
@@ -306,12 +315,14 @@ fn callees(call: &ServiceCall) -> impl Iterator<Item = &ServiceId> {
     target.into_iter().filter(|it| it.shares_network != Some(false)).flat_map(CallTarget::owners)
 }
 
-/// Returns what the shared env files suggest. A data store reads such a file for its password, and calls nothing in it.
+/// Returns the dependencies that the addresses in shared env files suggest. They are guesses, because not every service
+/// that reads such a file uses each address in it.
 fn guesses(stack: &Stack, calls: &[ServiceCall]) -> Vec<Guess> {
     let is_store = |id: &ServiceId| id.find(stack).and_then(|service| store(service)).is_some();
     let shared = calls.iter().filter(|it| {
         it.is_guess && it.source == CallSource::EnvFile && it.role == AddressRole::Connect
     });
+    // A data store reads such a file for its password, and calls nothing in it.
     let shared: Vec<&ServiceCall> =
         shared.filter(|it| it.target().is_some() && !is_store(&it.caller)).collect();
     let callers: BTreeSet<&ServiceId> = shared.iter().map(|it| &it.caller).collect();
@@ -321,6 +332,7 @@ fn guesses(stack: &Stack, calls: &[ServiceCall]) -> Vec<Guess> {
         guesses.extend(callees(call).map(|callee| Guess {
             caller: call.caller.full_name(),
             callee: callee.full_name(),
+            // If the callee is such a caller too, the file doesn't show which of the two needs the other.
             is_likely: !callers.contains(callee),
         }));
     }

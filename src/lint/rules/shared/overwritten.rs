@@ -16,7 +16,8 @@ use crate::behavior::files::config_path;
 const MARKERS: &[&str] =
     &["change", "changeme", "entrypoint", "overridden", "overwritten", "replaced", "runtime"];
 
-/// Whether an exposure is a placeholder in a variable, and each service that gets it overwrites that variable.
+/// Whether an apparent password in a variable is only a placeholder that each service overwrites when it starts, as
+/// with `PASSWORD: changeme` and a command that runs `export PASSWORD=$$(cat /run/secrets/db)`.
 pub fn is_overwritten_placeholder(
     exposure: &Exposure,
     stack: &Stack,
@@ -25,10 +26,12 @@ pub fn is_overwritten_placeholder(
 ) -> bool {
     let span = exposure.span;
     let value = sources.get(span.source).text.get(span.range()).unwrap_or_default();
+    // A real password has leaked even if it is overwritten. Words such as `changeme` mark a placeholder here.
     if exposure.leak.gravity != LeakSeverity::Placeholder && !has_marker(value) {
         return false;
     }
 
+    // Several services can get the value through an anchor or an env file.
     let receivers = stack.services.iter().filter_map(|service| {
         let variable = service.environment.iter().find(|it| it.place.span.contains(span))?;
         Some((service, variable.name.as_str()))
@@ -36,6 +39,7 @@ pub fn is_overwritten_placeholder(
     let mut receivers = receivers.peekable();
     receivers.peek().is_some()
         && receivers.all(|(service, name)| {
+            // The command can set the variable itself, or run a script from a config that does.
             overwrites(&commands(service), name, value)
                 || start_scripts(service, stack, disk)
                     .any(|script| overwrites(&CommandLine::of(&["sh", "-c", &script]), name, value))

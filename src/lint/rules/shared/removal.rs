@@ -16,10 +16,11 @@ pub struct Heir<'a> {
     pub waits_for_tasks: bool,
 }
 
-/// Returns the services of a deploy that newly take a published port or the writable storage of an `old` one.
+/// Returns the services of a deploy that newly take a published port or the writable storage of an `old` one. They can
+/// start only once it is removed.
 pub fn heirs<'a>(old: &ServiceSpec, specs: &'a Specs, running: &DeployedState) -> Vec<Heir<'a>> {
     let heirs = specs.services.values().filter_map(|spec| {
-        // What both have today, they can share a little longer.
+        // A port or storage that the running version already has is no new conflict.
         let today = running.service(&spec.name).map(|it| &it.spec);
         let takes_storage = written_sources(old).any(|source| {
             writes_to(spec, source) && !today.is_some_and(|it| writes_to(it, source))
@@ -28,6 +29,7 @@ pub fn heirs<'a>(old: &ServiceSpec, specs: &'a Specs, running: &DeployedState) -
             .filter(|port| publishes(spec, port) && !today.is_some_and(|it| publishes(it, port)))
             .collect();
 
+        // Removing the service frees a port of the routing mesh. Its tasks hold storage and host ports until they stop.
         let waits_for_tasks = takes_storage || ports.iter().any(|it| !it.is_ingress());
         (takes_storage || !ports.is_empty()).then_some(Heir { spec, waits_for_tasks })
     });
@@ -45,18 +47,22 @@ pub fn takes_own_storage(new: &ServiceSpec, old: &RunningService, diff: &Diff) -
     written_sources(&old.spec).any(|it| writes_to(new, it) && !is_shared(it))
 }
 
-/// Whether the version that runs before a deploy still needs the `old` service, or probably does.
+/// Whether the version that runs before a deploy still needs the `old` service, or probably does. The service should
+/// then be removed only after the deploy.
 pub(crate) fn is_in_use(old: &ServiceSpec, diff: &Diff) -> bool {
+    // The running versions of the services that remain in the stack.
     let staying = || diff.specs.services.values().filter_map(|it| diff.running.service(&it.name));
     let is_called = staying().any(|it| lifetime::calls(&it.spec, old));
 
+    // Traefik routes an address to it that none of those serves.
     let is_routed = route::of_spec(old).iter().any(|own| {
         !staying().flat_map(|it| route::of_spec(&it.spec)).any(|it| it.address == own.address)
     });
 
+    // A renamed service does its work until the deploy starts it under the new name.
     let is_rename =
         |it: &Remark| matches!(it, Remark::RenamedFrom { old: name, .. } if *name == old.name);
-    // A running config, such as that of a proxy, can have a call that no spec shows.
+    // A config that the deploy replaces, such as that of a proxy, may name the service although no spec shows that.
     let replaces_config = |change: &Change| {
         change.fields.iter().any(|it| it.path.contains(".Configs[") && it.old.is_some())
     };

@@ -46,8 +46,11 @@ impl DatabaseCallers<'_> {
 }
 
 impl Restores {
-    /// Works out the restores of a deploy. `findings` include those that comments accept. `dependencies` is slow, and
-    /// most deploys don't need it.
+    /// Finds the databases that a deploy starts without their data, so that their callers have to wait for a restore. A
+    /// *lock* is a Docker config that records such a wait in the swarm.
+    ///
+    /// `findings` include those that ignore comments accept. `dependencies` is a closure because it is slow, and most
+    /// deploys don't need it.
     pub(crate) fn of<'a>(
         findings: impl Iterator<Item = &'a Finding>,
         facts: &ChangeFacts,
@@ -63,16 +66,19 @@ impl Restores {
 
         let callers = DatabaseCallers { diff, facts, dependencies: &dependencies() };
         let mut restores = Self::default();
+        // First the restores for which an earlier deploy has created a lock.
         for lock in locks {
             let database = lock.database;
             if let Some(spec) = returning_service(lock, diff) {
+                // The deploy goes back to the old storage, so there is nothing to restore.
                 by_database.remove(spec.name.as_str());
                 restores.abandoned.push(AbandonedRestore {
                     database: database.to_owned(),
                     returning: spec.name.clone(),
                 });
             } else {
-                // A retry with another volume keeps the lock, and with it the record of the first storage.
+                // If this deploy moves the database again, the lock stays, with its record of the first storage. A new
+                // dump is needed only if the database may still run on that storage.
                 let moved = by_database.remove(database);
                 let needs_dump = moved.as_ref().is_some_and(|it| lock.may_record(it.old));
                 restores.pending.push(Restore {
@@ -82,6 +88,7 @@ impl Restores {
                 });
             }
         }
+        // The other moved databases need a new lock, but only if they have callers to hold back.
         for (database, moved) in &by_database {
             let restore = Restore::new(database, Some(moved), &callers);
             if !restore.callers.is_empty() {
@@ -95,7 +102,7 @@ impl Restores {
             }
         }
 
-        // The lock of another stack matters only to its callers.
+        // Locks of other stacks' databases matter only if this deploy has one of their callers.
         let is_deployed = |name: &String| diff.specs.services.values().any(|it| it.name == *name);
         restores
             .pending
@@ -105,6 +112,9 @@ impl Restores {
 }
 
 impl Restore {
+    /// Describes the restore of a `database`, with the services that could write to it in the meantime. `moved` is the
+    /// update that leaves its data behind, if this deploy has it. `Restores::of` fills in the fields about lock and
+    /// dump.
     fn new(database: &str, moved: Option<&DatabaseMove>, all_callers: &DatabaseCallers) -> Self {
         let mut callers = all_callers.of(database);
         // After a rename, the writers still call the old name.
@@ -119,6 +129,8 @@ impl Restore {
                 .iter()
                 .flat_map(|it| &it.all)
                 .any(|it| it.state == TaskState::Running);
+            // A *writer* can be stopped by scaling it to 0. Other callers, such as jobs and global services, matter
+            // only while they have a running task.
             match replicas_of_writer(service, all_callers.diff.running) {
                 Some(replicas) => writers.push(Writer { name, replicas, has_task }),
                 None if has_task => unscalable_callers.push(name),
@@ -177,16 +189,19 @@ struct DatabaseMove<'a> {
     data: LeftData,
 }
 
-/// Returns the databases that leave their data behind, by their names.
+/// Returns the databases that leave their data behind according to the `findings`, by their new names in the swarm.
 fn moved_databases<'a, 'f>(
     findings: impl Iterator<Item = &'f Finding>,
     diff: &Diff<'a>,
     stack: &Stack,
 ) -> BTreeMap<&'a str, DatabaseMove<'a>> {
+    // Findings with a shared cause are joined into one, which keeps them as its `parts`.
     let parts = findings.flat_map(|it| std::iter::once(it).chain(&it.stage.parts));
     let moved = parts.filter_map(|finding| {
         let (key, data) = finding.service.as_ref().zip(finding.left_data())?;
+        // Other stores, such as caches and queues, don't count.
         store(stack.service(key)?).filter(|it| it.kind == Kind::Database)?;
+        // The owner of the data has another name if the service is renamed.
         let old = &diff.running.service(&data.owner)?.spec;
         Some(DatabaseMove { old, new: diff.specs.services.get(key)?, data: data.clone() })
     });

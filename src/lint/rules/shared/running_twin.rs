@@ -26,6 +26,8 @@ fn has_ports(stack: &Stack) -> bool {
     stack.services.iter().any(|it| !it.ports.is_empty())
 }
 
+/// Warns if a stack whose name is only a guess has a *twin*: a running stack with the same services under another name.
+/// `conflict` says what deploying both would do, such as "need the same ports".
 fn report(stack: &Stack, conflict: &str, context: &mut RuleContext) {
     let Some(twin) = &stack.context.running_twin else { return };
     let Some(span) = services_key_span(stack) else { return };

@@ -26,20 +26,24 @@ pub(crate) fn each<'a>(stack: &'a Stack, each: &mut dyn FnMut(&[&'a str], KeyOrT
     }
 }
 
-/// Like [`each`], but visits only the values of the given keys of each service.
+/// Calls `each` for every key and string below the given `keys` of each service, such as `environment`, with the path
+/// that leads to it. Like [`each`], it visits the files as they are written.
 pub(crate) fn of_services<'a>(
     stack: &'a Stack,
     keys: &[&str],
     each: &mut dyn FnMut(&[&'a str], KeyOrText<'a>),
 ) {
-    let own = |node: &'a Node| {
+    // Skip what comes from a merge key or an alias (`via`), because it is written elsewhere.
+    let own_entries = |node: &'a Node| {
         let entries = node.as_map().map_or(&[][..], |it| &it.entries);
         entries.iter().filter(|it| it.key.via.is_none() && it.node.place.via.is_none())
     };
-    let sections = stack.files.iter().flat_map(|file| own(&file.document.root));
+    let sections = stack.files.iter().flat_map(|file| own_entries(&file.document.root));
     for section in sections.filter(|it| it.key.text == "services") {
-        for service in own(&section.node) {
-            for entry in own(&service.node).filter(|it| keys.contains(&it.key.text.as_str())) {
+        for service in own_entries(&section.node) {
+            for entry in
+                own_entries(&service.node).filter(|it| keys.contains(&it.key.text.as_str()))
+            {
                 let mut path = vec![&*section.key.text, &*service.key.text, &*entry.key.text];
                 walk(&entry.node, &mut path, each);
             }
@@ -90,6 +94,7 @@ pub(crate) fn word(word: &Text, context: &RuleContext) -> ValueLocation {
         is_edge(before.chars().next_back()) && is_edge(rest[text.len()..].chars().next())
     });
 
+    // A text without whitespace is a single word, whose span is already right.
     match (all.next(), all.next()) {
         (Some((at, it)), None) if !it.is_empty() && written.contains(char::is_whitespace) => {
             ValueLocation { span: word.place.span.part(at, at + it.len()), ..word.place }

@@ -10,7 +10,9 @@ use crate::behavior::services::{command_line, has_unknown_variable};
 /// `line` is the text that was `parsed`.
 pub(crate) fn needs_variable(parsed: &CommandLine, line: &str, name: &str) -> bool {
     let words = parsed.words().chain(&parsed.assignments);
+    // Keep each word from its first `$` that the shell expands, and skip words without one, such as `'$NAME'`.
     let expanded = words.filter_map(|it| it.text.get(it.expansion?..));
+    // `$NAME`, `${NAME}` and `${NAME:?}` need a value, but `${NAME:-default}` and `$NAME_2` don't need this one.
     let is_reference = |after_dollar: &str| match after_dollar.strip_prefix('{') {
         Some(inner) => inner
             .strip_prefix(name)
@@ -20,6 +22,7 @@ pub(crate) fn needs_variable(parsed: &CommandLine, line: &str, name: &str) -> bo
         }
     };
 
+    // These commands can set any variable.
     let sets_variables =
         |it: &ProgramInvocation| matches!(it.program(), "." | "source" | "eval" | "read");
     let may_set = provides_value(line, name) || parsed.commands.iter().any(sets_variables);

@@ -57,7 +57,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Storage,
     severity: Severity::Error,
     impact: RuleImpact::StopsTasks,
-    check: Check::Several(&[Check::Service(own), Check::Placement(external)]),
+    check: Check::Several(&[Check::Service(check_own), Check::Placement(check_external)]),
     tags: &[RuleTag::NamesInventoryItem],
     ..Rule::DEFAULT
 };
@@ -67,12 +67,14 @@ fn declared_volume<'a>(mount: &Mount, stack: &'a Stack) -> Option<&'a Named<Volu
     find_volume_declaration(stack, &mount.source.as_ref()?.value)
 }
 
-fn own(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+/// Reports `type: cluster` mounts of volumes that aren't external. `docker stack deploy` doesn't create such a volume.
+fn check_own(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for mount in service.volumes.iter().filter(|it| it.has_type(MountType::Cluster)) {
         let Some(volume) = declared_volume(mount, stack).filter(|it| !is_true(&it.external)) else {
             continue;
         };
 
+        // The suggested command has a placeholder for a missing driver, and for a value from an unknown variable.
         let driver = known_items(&volume.value.driver).next().map_or("DRIVER", |it| &it.value);
         let name = match &volume.value.name {
             Some(_) => known_items(&volume.value.name).next().map_or("NAME", |it| &it.value),
@@ -91,13 +93,18 @@ fn own(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports `type: volume` mounts of volumes that the inventory lists as cluster volumes.
-fn external(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
+/// Reports `type: volume` mounts of external volumes that the inventory lists as cluster volumes.
+fn check_external(
+    service: &Named<Service>,
+    deployment: &StackOnCluster,
+    context: &mut RuleContext,
+) {
     for mount in service.volumes.iter().filter(|it| it.has_type(MountType::Volume)) {
         let external = declared_volume(mount, deployment.stack).filter(|it| is_true(&it.external));
         let Some(volume) = external else { continue };
         let name = volume.value.name.as_ref().map_or(&volume.name.value, |it| &it.value);
         let mut known = deployment.cluster.volumes.iter().flatten();
+        // A cluster volume has a CSI plugin as its driver. One with the default driver is an ordinary volume.
         let is_plain = |driver: &str| matches!(driver, "" | "local");
         if !known.any(|it| it.name.value == *name && !is_plain(&it.driver)) {
             continue;

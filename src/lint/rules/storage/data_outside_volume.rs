@@ -166,7 +166,7 @@ fn uses_other_storage(service: &Service, known: &RecognizedImage) -> bool {
     })
 }
 
-/// Reports the directories that the command names for the data, if no mount keeps them.
+/// Reports the *drives* that no mount keeps. Those are the data directories in a command, as in MinIO's `server /data`.
 fn check_drives(
     service: &Named<Service>,
     known: &RecognizedImage,
@@ -174,13 +174,15 @@ fn check_drives(
     stack: &Stack,
     context: &mut RuleContext,
 ) {
+    // URLs and ranges such as `/disk{1...4}` are not checked.
     let Drives::Directories(paths) = drives else { return };
-    // A variable wins over the command.
+    // A variable can override the directories of the command, and an env file that wasn't read may set it.
     if has_unknown_variable(service) {
         return;
     }
 
     for &path in paths {
+        // The image's default directory has its usual check. Any other is reported at the argument that names it.
         if known.data() == Some(path) {
             check_directories(service, known, path, stack, context);
         } else if let Some(item) = command_line(service).filter(|it| it.contains(path)).last() {

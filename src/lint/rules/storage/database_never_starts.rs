@@ -113,14 +113,18 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         ));
 }
 
-/// Reports the settings of a bucket that is not selected. They add to the storage in the image's own config file.
+/// Reports a Docker registry with a variable such as `REGISTRY_STORAGE_S3_BUCKET`, but without `REGISTRY_STORAGE=s3`.
+/// Together with the directory in the image's config file, it then has two kinds of storage, and exits.
 fn check_storage(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    // A copy of the image in a private registry may have another config file.
     let Some(known) = recognized_image(service).filter(|it| !it.is_copy()) else { return };
     let storage = &known.program().other_storage;
     let mut variables = service.environment.iter();
     let setting = variables.clone().find_map(|it| Some((it, storage.configured_by(&it.name)?)));
     let Some((setting, kind)) = setting else { return };
 
+    // The service may select the storage with its variable, or with a config file of its own. That can be named by
+    // `REGISTRY_CONFIGURATION_PATH` or the command, or be mounted over the image's.
     let may_be_selected = variables
         .any(|it| it.name.value == storage.variable || it.name.contains("CONFIGURATION"))
         || has_unknown_variable(service)

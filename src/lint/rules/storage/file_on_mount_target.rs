@@ -159,6 +159,8 @@ fn check_read_only(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
 /// on the node.
 fn mounts_in_read_only(service: &Service) -> impl Iterator<Item = (&Mount, &Mount, PathBuf)> {
     let is_read_only = |it: &Mount| it.has_type(MountType::Bind) && is_true(&it.read_only);
+    // Comparing all pairs is quadratic, so skip huge lists and those without a read-only bind mount. A mount with an
+    // unknown target could lie between any two others.
     let is_relevant = service.volumes.len() <= MAX_MOUNTS
         && service.volumes.iter().any(is_read_only)
         && !has_unknown(service.volumes.iter().flat_map(|it| &it.target));

@@ -47,31 +47,35 @@ impl<'a> EligibleNodes<'a> {
 }
 
 /// Warns about a service whose routes are only in the labels of its containers, and that can run on a node which no
-/// Traefik watches.
+/// Traefik watches. Traefik's Docker provider sees only the containers on the node of its socket.
 pub(crate) fn check(
     service: &Named<Service>,
     deployment: &StackOnCluster,
     context: &mut RuleContext,
 ) {
     let StackOnCluster { stack, cluster, .. } = *deployment;
+    // Traefik's own labels are not at risk, because it runs next to them.
     if service.labels.is_empty() || is_traefik(service) {
         return;
     }
 
+    // There is a view for each Traefik that reads container labels. One of them must find a router for this service.
     let views = &traefik_routing_table(stack).container_views;
     let router_in = |view: &ProxyView| {
         let entry = view.entry(&service.name).filter(|_| view.reads(&service.name))?;
         Some(entry.labels.router()?.name_at.place)
     };
     let Some(router) = views.iter().find_map(router_in) else { return };
+    // A router in `deploy.labels` works on any node.
     if TraefikLabels::of(service).router().is_some() {
         return;
     }
 
+    // Give up unless it is known on which nodes this service, and each service with a watched socket, can run.
     let Some(own) = EligibleNodes::of(service, cluster) else { return };
     let watched = views.iter().map(|it| EligibleNodes::of(socket_holder(it, stack)?, cluster));
     let Some(watched) = watched.collect::<Option<Vec<_>>>() else { return };
-    // A global service has a task next to Traefik, so its routes work.
+    // A service with a task on each node that a Traefik may watch, such as a global one, is always found.
     if watched.iter().any(|it| own.cover(it)) {
         return;
     }

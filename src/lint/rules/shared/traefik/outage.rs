@@ -85,7 +85,8 @@ impl Finding {
         }
     }
 
-    /// Takes over the lost logins of the routes of its service.
+    /// Adds to this `routed-without-login` finding that the routes of its service lose their authentication in this
+    /// change. Those `routes` are marked as explained, so that they get no finding of their own.
     fn explain_logins<'r>(
         &mut self,
         stack: &str,
@@ -94,6 +95,7 @@ impl Finding {
         for route in
             routes.into_iter().filter(|it| it.change == RouteEvent::LosesLogin && !it.is_explained)
         {
+            // An info-level finding is too weak to stand in for the finding about the loss.
             if self.severity >= Severity::Warning
                 && route.route.owner.as_ref().is_some_and(|it| self.is_about(stack, it))
             {
@@ -197,8 +199,13 @@ impl RouteChange {
             })
     }
 
-    /// Returns the edited line. If that is gone, it is the key above it.
+    /// Returns the place in the stack file at which to report this change of a route: the edited label if there is one,
+    /// or else a key above it.
+    ///
+    /// `cause` is the service whose edit changes the route. That can be the route's `owner`, which has its labels, or
+    /// the `proxy` that serves it.
     pub(in crate::rules) fn span(&self, diff: &Diff, stack: &Stack) -> Option<Span> {
+        // The stack may not have the service any more.
         let Some(service) = self.key_in(diff.name).and_then(|it| stack.service(it)) else {
             return services_key_span(stack);
         };
@@ -212,10 +219,13 @@ impl RouteChange {
 
         let router = format!(".routers.{}.", self.route.router);
         let place = if self.closed_port.is_some() && self.cause == self.route.proxy {
+            // Traefik stops publishing the port of the route.
             service.key("ports")
         } else if self.cause == self.route.proxy && self.cause != self.route.owner {
+            // Another edit of Traefik affects the route of a different service, so point at its name.
             None
         } else {
+            // Prefer a label of this route's router. A removed label has no line, so `deploy` stands for it.
             let label = edited.min_by_key(|it| !it.name.contains(&router));
             label.map(|it| it.value.place).or_else(|| service.key("deploy"))
         };

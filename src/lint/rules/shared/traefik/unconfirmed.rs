@@ -63,11 +63,13 @@ impl Name {
         labels.tree.all().into_iter().flat_map(Self::used_by).chain(defined).collect()
     }
 
-    /// Whether the table knows if Traefik has it.
+    /// Whether the configuration that one Traefik sees (`view`) settles if it has this entry point, certificate
+    /// resolver or middleware: it either defines the name, or rules it out.
     fn is_decided(&self, view: &ProxyView, stack: &Stack) -> bool {
         let section = match self.kind {
             Kind::EntryPoint => "entrypoints",
             Kind::Resolver => "certificatesresolvers",
+            // A middleware can also be defined in labels or files that weren't read, so only a definition settles it.
             Kind::Middleware => {
                 let find = |it| view.find(it, TraefikSection::Middlewares, &self.text, false);
                 return TraefikProtocol::ALL.into_iter().flat_map(find).next().is_some();
@@ -78,6 +80,7 @@ impl Name {
             let may_be_other = stack.neighborhood().needs_left_out_stack(holder.iter());
             let defined = proxy.options.below(section);
             let is_defined = defined.iter().any(|it| it.name == self.text);
+            // `is_open` means that it may have options which weren't read. A name with a variable may be this one.
             let may_have_more_names = || {
                 proxy.is_open || may_be_other || defined.iter().any(|it| has_unknown_part(&it.name))
             };
@@ -145,12 +148,15 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     report_among(&unconfirmed.collect::<Vec<_>>(), FaultTopic::Unconfirmed, stack, context);
 }
 
-/// Returns the names in the labels of a stack of which no table knows whether Traefik has them, with their uses.
+/// Returns the names of entry points, middlewares and certificate resolvers that the stack's labels use, but that no
+/// Traefik's configuration confirms or rules out. Each comes with the labels that use it.
 fn undecided_names(stack: &Stack) -> BTreeMap<Name, Vec<NewUse<'_>>> {
     let table = traefik_routing_table(stack);
+    // A view is what one Traefik sees, in the labels of services or in those of containers.
     let views = || table.views.iter().chain(&table.container_views);
 
     let mut names: BTreeMap<Name, Vec<NewUse>> = BTreeMap::new();
+    // Labels that Traefik certainly doesn't read can't break a route.
     for entry in views().flat_map(ProxyView::own_entries).filter(|it| it.selection.may_be_read()) {
         for node in entry.labels.tree.all() {
             for name in Name::used_by(node) {

@@ -32,7 +32,8 @@ pub(super) struct DataHomes<'a> {
 }
 
 impl<'a> DataHomes<'a> {
-    /// Returns `None` unless the swarm shows where the `old` spec ran, and where the `new` one can run.
+    /// Finds the *homes* of a service with local data: the nodes on which its `old` spec last ran. Returns `None` if it
+    /// has no such data or can't move, or unless the swarm shows those nodes and where the `new` spec can run.
     pub(super) fn find(
         old: &ServiceSpec,
         new: &'a ServiceSpec,
@@ -43,7 +44,7 @@ impl<'a> DataHomes<'a> {
         let homes = running.versions().last_nodes();
         let can_move = match &new.mode {
             Mode::Replicated(it) => it.replicas != Some(0),
-            // On several nodes, each task has its own data. On a single one, the mode only stands for one replica.
+            // On several nodes, each task has its own data. A global service on a single node is like one replica.
             Mode::Global(_) => homes.len() == 1,
             _ => false,
         };
@@ -52,6 +53,7 @@ impl<'a> DataHomes<'a> {
         }
 
         let storage = node_storage(old, new, service, deployment.stack)?;
+        // A constraint with an unset variable, or a spec that no node allows, doesn't show where the service will go.
         let is_placement_known = !service.constraints().iter().any(|it| it.place.is_unset())
             && !allowed_nodes(new, deployment.cluster).is_empty();
         is_placement_known.then_some(Self { running, new, service, deployment, storage, homes })
@@ -126,7 +128,8 @@ impl<'a> DataHomes<'a> {
         );
     }
 
-    /// Reports a move since the `earlier` spec. Before and after the move, the same comment accepts it.
+    /// Reports that the service moves away from its data, compared with the `earlier` spec. With `needs_no_deploy`, the
+    /// move doesn't depend on this change, so the finding doesn't count as new.
     fn report<'f>(
         &self,
         earlier: &ServiceSpec,
@@ -134,6 +137,9 @@ impl<'a> DataHomes<'a> {
         needs_no_deploy: bool,
         context: &'f mut RuleContext,
     ) -> &'f mut Finding<Stated> {
+        // Point at the new constraint, which an ignore comment has to name. Without one, as when a label moves to
+        // another node, it names the nodes that the service leaves. The same comment then works before and after the
+        // move.
         let added = AddedConstraints::between(earlier, self.new, self.service);
         let (span, accepted) = added.map_or_else(
             || (self.service.name.span(), self.abandoned_nodes()),

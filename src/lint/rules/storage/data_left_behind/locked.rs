@@ -14,11 +14,15 @@ use crate::rules::shared::restore_lock::{RestoreLock, name_of_lock};
 /// What a comment has to name. It is not the old storage, so the comment of the upgrade doesn't accept the finding.
 const ACCEPTANCE_KEY: &str = "awaits-restore";
 
-/// Reports a `lock` at its database, or else at the first service of the `stack` that calls it.
+/// Reports a deploy that would start the callers of a database which still waits for its restore. The `lock` is the
+/// Docker config that records this, and only `diff --script` obeys it.
+///
+/// The finding is at the database, or else at the first service of the `stack` that calls it.
 pub(super) fn check(lock: RestoreLock, diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     let obeys_lock = match context.surroundings.method.release {
         ReleaseMode::AtOnce => false,
-        // In such a job, `check --live` precedes the script, and must not block a repair.
+        // The repository deploys with `diff --script`. A `check --live` before that must not block a repair, so report
+        // the lock only if the user asks about the change.
         ReleaseMode::StepsOfDeployCommand => !context.change_facts().is_asked,
         ReleaseMode::StepsOfThisRun => true,
     };

@@ -99,6 +99,8 @@ pub(super) struct AddedConstraints {
 }
 
 impl AddedConstraints {
+    /// Returns the placement constraints that the `new` spec has and the `old` one lacks, or `None` if there are none.
+    /// Their `destinations`, such as `w2` for `node.hostname == w2`, are what an ignore comment has to name.
     pub(super) fn between(
         old: &ServiceSpec,
         new: &ServiceSpec,
@@ -109,6 +111,7 @@ impl AddedConstraints {
         let is_added = |constraint: &Constraint| !before.iter().any(|old| is_same(old, constraint));
 
         let first = after.iter().position(is_added)?;
+        // The spec has its constraints in the order of the stack file.
         let written = service.deploy.as_ref().and_then(|it| it.placement.constraints.get(first));
         Some(Self {
             span: written.map_or(service.name.span(), Spanned::span),

@@ -127,7 +127,8 @@ pub(super) fn leaves_data(old: &ServiceSpec, new: &ServiceSpec) -> bool {
     !replaced_mounts(old, new).is_empty() || moved_directory(old, new).is_some()
 }
 
-/// Gives the mounts of the `old` spec the sources to which Git has moved all their files, since those lose nothing.
+/// Returns the `old` spec as if its bind mounts already had the directories to which Git has moved their files. After
+/// `git mv conf config`, changing the source from `./conf` to `./config` then doesn't count as a loss of data.
 fn without_moved_files<'a>(
     old: &'a ServiceSpec,
     new: &ServiceSpec,
@@ -136,7 +137,8 @@ fn without_moved_files<'a>(
     let new_mounts = &new.task_template.container_spec.mounts;
     let mut spec = Cow::Borrowed(old);
     for (index, mount) in old.task_template.container_spec.mounts.iter().enumerate() {
-        // A program adds its own files to its data directory, whatever Git has there.
+        // The new spec must mount the new directory. A data directory doesn't count, because the program adds files to
+        // it that Git doesn't move.
         if let Some(source) = facts.moved_directories.get(&mount.source)
             && new_mounts.iter().any(|it| it.source == *source)
             && !covers_data_directory(&mount.target, old)
@@ -241,8 +243,10 @@ fn replaced_mounts<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Vec<Loss<'a>>
     losses
 }
 
-/// Returns the data directory of the `new` spec. A mount of one of its subfolders does not hold it, if the `old` spec had
-/// that mount besides the one with the data.
+/// Returns the data directory of the `new` spec, without a mount that only seems to hold it.
+///
+/// For example, the `old` spec mounts one volume at `/data` and another at `/data/backups`. If the first is removed,
+/// the second is the only mount in the data directory, but copying the data there would not restore it.
 fn directory_after<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<DataDirectory<'a>> {
     let mut directory = DataDirectory::of(new)?;
     let Some(old_main) = DataDirectory::of(old).and_then(|it| it.mount) else {
@@ -252,10 +256,10 @@ fn directory_after<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<DataDi
     let path = directory.path;
     let old_mounts = &old.task_template.container_spec.mounts;
     directory.mount.take_if(|mount| {
-        !path_contains(&mount.target, path)
-            && mount.target != old_main.target
-            && mount.source != old_main.source
-            && old_mounts.iter().any(|it| it.target == mount.target)
+        let is_of_subfolder = !path_contains(&mount.target, path);
+        let continues_main = mount.target == old_main.target || mount.source == old_main.source;
+        let was_mounted = old_mounts.iter().any(|it| it.target == mount.target);
+        is_of_subfolder && !continues_main && was_mounted
     });
     Some(directory)
 }
@@ -299,8 +303,10 @@ fn may_expand_to_same_path(before: &Mount, after: &Mount) -> bool {
         || may_be_same_path(storage(before), storage(after))
 }
 
+/// Describes the data that stays behind in the mount `before`. `after` is the mount that takes its place, if any.
 fn lost_mount<'a>(before: &Mount, after: Option<&'a Mount>) -> Loss<'a> {
     let source = backticked_path(&before.source);
+    // A mount without a source, such as an anonymous volume, is no place to copy the data to.
     let reason = match after.filter(|it| !it.source.is_empty()) {
         Some(after) => {
             format!(

@@ -31,18 +31,21 @@ pub(super) fn of_change(
     }
 }
 
-/// Checks a service of which only an inventory tells what runs.
+/// Reports a deploy that can move a task away from its local volume, if only the inventory's list of tasks shows what
+/// runs.
 pub(super) fn of_listed_tasks(
     service: &Named<Service>,
     deployment: &StackOnCluster,
     context: &mut RuleContext,
 ) {
     let cluster = deployment.cluster;
+    // If the running specs are known, `of_change` checks the service instead.
     if cluster.running.is_some() {
         return;
     }
 
     let Some(spec) = deployment.spec(service) else { return };
+    // The old spec is unknown, so the new one stands for it too.
     if local_volumes(spec).next().is_some() && replaces_all_tasks(spec, cluster) {
         check(spec, service, deployment, context);
     }
@@ -115,15 +118,18 @@ fn can_move(
             let nodes: Vec<usize> =
                 schedule.candidates(scheduled).map(|it| it.node as usize).collect();
             let leaves = !homes.is_empty() && nodes.iter().any(|it| !homes.contains(it));
+            // Without known tasks, assume that the data is on one node, so that a second candidate is a risk.
             if leaves || nodes.len() > homes.len().max(1) {
                 HoldsOnNodes::Yes
             } else {
                 HoldsOnNodes::No
             }
         }
+        // Without an inventory of nodes, rely on what else suggests that the swarm has several.
         None if deployment.cluster.nodes.is_empty() => {
             deployment.stack.context.nodes.has_several_nodes_for(service)
         }
+        // The nodes are known, but the service was not scheduled on them.
         None => HoldsOnNodes::No,
     }
 }
