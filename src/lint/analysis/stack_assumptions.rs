@@ -151,7 +151,11 @@ impl<'a> StackAssumptions<'a> {
         .then_some(Assumption::Reachable)
     }
 
-    /// Returns what an error assumes about a deploy that might give Docker other input.
+    /// Returns what a finding assumes if the deploy might change the files before Docker reads them.
+    ///
+    /// For example, if a script pipes `stack.yml` through an unknown program, which is a *step*, an error about a
+    /// missing `image` assumes that this program doesn't add it. Returns `None` if no such change would resolve the
+    /// finding.
     fn about_steps(&self, finding: &Finding<Stated>) -> Option<Assumption> {
         let unknown = &self.stack.unknown;
         let assumption = match unknown.steps.first() {
@@ -163,13 +167,19 @@ impl<'a> StackAssumptions<'a> {
         };
 
         let rule = rules::lookup(finding.rule)?;
-        let is_of_file = finding.origin == FindingOrigin::State
+        // A step isn't taken to excuse a finding that depends on what runs or on another stack, or that is outside the
+        // stack files.
+        let is_about_stack_file = finding.origin == FindingOrigin::State
             && finding.conflict().is_none()
-            && rule.group != Group::Secrets
             && self.stack.files.iter().any(|it| it.source == finding.span.source);
+        // The rules about secrets are exempt too: a secret in a file is exposed, whatever Docker gets.
+        let is_about_secret = rule.group == Group::Secrets;
+        // A step may well turn a file that Docker refuses into a valid one, or add a missing setting.
         let can_be_repaired = rule.impact.stops() == FailureScope::Deploy || rule.reports_absence();
+        // It is hardly there to correct a misspelling.
         let is_typo = self.typos.contains(&finding.span) || finding.has_spelling_fix();
-        (is_of_file && can_be_repaired && !is_typo).then_some(assumption)
+        (is_about_stack_file && !is_about_secret && can_be_repaired && !is_typo)
+            .then_some(assumption)
     }
 
     /// Whether a step of the deploy can repair a problem before Docker sees it.

@@ -11,9 +11,12 @@ use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin, Stated};
 
-/// Turns the warning about the constraints of each service that the deploy in `diff` stops into an error of that change.
+/// Reports an error if the deploy in `diff` stops a global service, because its new constraints match no node.
+///
+/// On its own, such a constraint is only a warning, because the service may be waiting for its first node.
 pub(super) fn report(diff: &Diff, rules_to_run: RulesToRun, found: &mut CollectedFindings) {
-    // The verdict of `plan` names the service, but its exit code only says whether tasks are left without a node.
+    // An error would make `swarm-plan plan` fail, but its exit code is about tasks that can't be scheduled, and this
+    // service has none. The command names the service in its verdict instead.
     if rules_to_run == RulesToRun::Plan {
         return;
     }
@@ -30,7 +33,7 @@ pub(super) fn report(diff: &Diff, rules_to_run: RulesToRun, found: &mut Collecte
             }
         }
 
-        // The finding about the constraint has the cause, and one comment must be enough to accept the stop.
+        // Don't report the stop a second time: one ignore comment on the constraint must be enough to accept it.
         let has_cause = found.listed.iter().any(|it| {
             is_by(it, rules::id::CONSTRAINT_UNSATISFIABLE) && it.severity == Severity::Error
         });

@@ -67,13 +67,17 @@ pub(super) fn offer_comments(findings: &mut [Finding], request: &Request) {
     }
 }
 
-/// Spells a path of the repository in the same way in every checkout.
+/// Makes a path in the repository relative to its root, so that an ignore comment that names it works in every
+/// checkout. For example, `/home/ann/shop/data` becomes `./data`.
+///
+/// `loss` is what the comment must name to accept a finding. It is returned unchanged if it is no such path.
 fn portable(loss: &str, request: &Request) -> String {
     let path = Path::new(loss);
     if !path.is_absolute() {
         return loss.to_owned();
     }
 
+    // The root has a `.git`. That is a file in a worktree, and otherwise a directory, for which `size` fails.
     let is_root = |directory: &Path| {
         let error = request.disk.size(&directory.join(".git")).err();
         error.is_none_or(|it| it.kind() == ErrorKind::IsADirectory)
@@ -93,7 +97,11 @@ pub(super) struct SuppressedFindings {
     pub unnamed_impacts: Vec<Finding>,
 }
 
-/// Removes the findings that the directives accept or silence.
+/// Removes and returns the findings that ignore comments suppress.
+///
+/// A comment *accepts* a finding if it names what changes, as `ignore[image-major-jump: 17]` does. One with only a rule
+/// *silences* it. If that hides an *impact*, which is a warning or an error that the change causes, the finding is also
+/// listed in `unnamed_impacts`, because the comment may have been written for an earlier change.
 pub(super) fn apply(
     directives: &mut [Directive],
     stack: &str,
@@ -102,13 +110,14 @@ pub(super) fn apply(
 ) -> SuppressedFindings {
     let mut all = acceptance::accept(directives, stack, &line_of, findings);
 
-    // A standing property, such as a caller that retries, has nothing to name.
-    let is_standing =
+    // Some intended effects have nothing that a comment could name, such as an outage that a caller survives by
+    // retrying. For those, the rule alone is enough.
+    let has_nothing_to_name =
         |finding: &Finding| finding.can_be_planned() && finding.acceptance.keys().is_empty();
     let is_impact = |finding: &&Finding| {
         finding.origin == FindingOrigin::Change && finding.severity >= Severity::Warning
     };
-    let impacts = findings.iter().filter(is_impact).filter(|it| !is_standing(it));
+    let impacts = findings.iter().filter(is_impact).filter(|it| !has_nothing_to_name(it));
     let impacts: BTreeSet<_> = impacts.map(|it| (it.rule, it.span)).collect();
 
     let silenced = suppression::silence(directives, line_of, findings);

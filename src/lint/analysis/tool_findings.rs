@@ -9,19 +9,22 @@ use crate::rules::framework::diagnostic::{Effect, Fix, Safety, Severity};
 use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::id;
 
-/// Drops the findings and fixes that assume that Docker reads the files as they are written, and that
-/// nothing else reads them.
+/// Adjusts the findings of a stack whose files also go through another tool, such as Compose or Ansible. The rules
+/// assume that only Docker reads the files, exactly as they are written.
 pub(super) fn adjust_findings(findings: &mut Vec<Finding<Stated>>, stack: &Stack) {
     let tool = &stack.tool;
+    // Compose merges the files instead of Docker, as in `docker compose config | docker stack deploy -c - shop`.
     if tool.is_merged {
         drop_findings_before_merge(findings, stack);
     }
+    // If `docker compose` may run the files too, a fix must not remove the keys that only Swarm ignores.
     if tool.compose_use != ComposeUse::No {
         protect_compose(findings, stack);
     }
     if tool.compose_use == ComposeUse::Known {
         mention_compose(findings);
     }
+    // What was checked differs from the text of the files, as for a template, so the edits of a fix may not fit.
     if tool.is_rewritten {
         for finding in findings.iter_mut() {
             finding.fix = None;

@@ -57,7 +57,8 @@ pub trait VariableOrigins: Sync {
     fn public_variables(&self, origin: TextOrigin) -> Environment;
 }
 
-/// Adds a note for each variable from an env file that a finding points at.
+/// Adds a note such as "`PORT` is set at .env:3." to each finding about a value that comes from an env file, because
+/// that is where it can be fixed.
 pub(super) fn add_notes(
     findings: &mut [Finding],
     stack: &Stack,
@@ -67,6 +68,7 @@ pub(super) fn add_notes(
     let uses = LazyCell::new(|| sorted_uses(stack));
     let locations = LazyCell::new(|| origins.env_file_locations());
 
+    // An unlisted finding is beyond the limit of its rule, and is only counted, so nobody would see its notes.
     for finding in findings.iter_mut().filter(|it| it.unlisted.is_none()) {
         // The wrong value can be at a related location, such as the limit that a reservation exceeds.
         let spans = [finding.span].into_iter().chain(finding.related.iter().map(|it| it.span));
@@ -98,6 +100,7 @@ struct VariableRead<'a> {
     name: &'a str,
 }
 
+/// Returns the places at which a stack reads variables, such as `${TAG}`, sorted by position for a binary search.
 fn sorted_uses(stack: &Stack) -> Vec<VariableRead<'_>> {
     let interpolated = stack.variables.iter().map(|it| VariableRead {
         expression: it.span,
@@ -125,6 +128,7 @@ fn variables_at<'a>(span: Span, uses: &[VariableRead<'a>], sources: &Sources) ->
         let text = sources.get(span.source).text.get(span.range());
         text.is_some_and(|it| !it.contains('\n'))
     };
+    // `uses` is sorted by position. Skip those that end before the span starts.
     let first = uses.partition_point(|it| {
         (it.expression.source, it.expression.end()) <= (span.source, span.start())
     });

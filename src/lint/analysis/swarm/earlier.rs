@@ -88,8 +88,11 @@ impl SwarmModel {
         of_base.unwrap_or_else(|| Self::new(entries, Arc::clone(&self.before), Vec::new()))
     }
 
+    /// Returns the models that deploy today's stacks to the swarm as their earlier versions left it. They are built
+    /// once, and all stacks of a change share them.
     fn transition(&self) -> &Transition {
         self.past.transition.get_or_init(|| {
+            // It is unknown where the earlier tasks really run, so place them with room for those that the change adds.
             let old = self.with_earlier_stacks();
             let added =
                 |at: usize| added_tasks(&self.earlier(at).specs, &self.entries[at].member.specs);
@@ -98,6 +101,8 @@ impl SwarmModel {
             let before = Arc::new(old.certain().result(&upcoming));
 
             let entries = self.entries_with(|at| self.over_earlier(at));
+            // Both models have all stacks, but each judges only some. Few reports need the one for the unchanged
+            // stacks.
             let (changed, others): (BTreeSet<_>, _) =
                 (0..entries.len()).partition(|at| self.is_changed(*at));
             Transition {
@@ -108,10 +113,10 @@ impl SwarmModel {
     }
 }
 
-/// Returns specs for the services and replicas that the `earlier` specs do not have.
+/// Returns specs for the tasks that `today`'s specs have beyond the `earlier` ones: new services and more replicas. For
+/// example, scaling `shop_web` from 2 to 5 gives a service `shop_web+3` with 3 replicas.
 ///
-/// It is unknown where the earlier tasks really run. These tasks only fail for certain if no
-/// placement of the earlier ones leaves room for them.
+/// It is unknown where the earlier tasks really run, so the caller places them with room for these, if possible.
 fn added_tasks(earlier: &Specs, today: &Specs) -> Vec<ServiceSpec> {
     let replicas = |spec: &ServiceSpec| match &spec.mode {
         Mode::Replicated(mode) => Some(mode.replicas.unwrap_or(1)),
@@ -120,6 +125,7 @@ fn added_tasks(earlier: &Specs, today: &Specs) -> Vec<ServiceSpec> {
     let added = |(key, spec): (&String, &ServiceSpec)| {
         let Some(old) = earlier.services.get(key) else { return Some(spec.clone()) };
         let more = replicas(spec)?.checked_sub(replicas(old)?).filter(|more| *more > 0)?;
+        // The name must differ from that of the earlier service, which is placed on the same nodes.
         let mut spec = ServiceSpec { name: format!("{}+{more}", spec.name), ..spec.clone() };
         if let Mode::Replicated(mode) = &mut spec.mode {
             mode.replicas = Some(more);
@@ -179,7 +185,9 @@ impl StackInSwarm {
 pub struct EarlierSwarm(Arc<Cluster>);
 
 impl EarlierSwarm {
-    /// Places the `earlier` specs of a stack, and the other stacks of its swarm, before `today`'s deploy of `sources`.
+    /// Simulates the state that `today`'s deploy starts from, by placing the `earlier` specs of its stack and the other
+    /// stacks of its swarm on the `nodes`. If possible, this leaves room for the tasks that today's files, the
+    /// `sources`, add.
     pub fn new(
         earlier: &Specs,
         sources: &Sources,
@@ -188,6 +196,8 @@ impl EarlierSwarm {
     ) -> Self {
         Self::with_room_for(earlier, today.in_swarm, nodes, || match today.in_swarm {
             Some(it) => added_tasks(earlier, &it.member().specs),
+            // Without a model of the swarm, today's specs must be prepared first. That is only worth the time if an
+            // earlier task holds something that a new one might need, such as memory or a host port.
             None if earlier.services.values().any(plan::can_compete) => {
                 let context = today.for_simulation();
                 added_tasks(earlier, &prepare(&mut sources.clone(), context).specs)
@@ -196,7 +206,8 @@ impl EarlierSwarm {
         })
     }
 
-    /// Places the earlier tasks so that the `upcoming` ones fit too, if that is possible.
+    /// Places the tasks of the `earlier` specs on the `nodes`, so that the `upcoming` services fit too, if that is
+    /// possible. `in_swarm` has the other stacks on these nodes, if there are any.
     fn with_room_for(
         earlier: &Specs,
         in_swarm: Option<&StackInSwarm>,
@@ -204,7 +215,9 @@ impl EarlierSwarm {
         upcoming: impl FnOnce() -> Vec<ServiceSpec>,
     ) -> Self {
         match in_swarm {
+            // There is nothing to place.
             None if earlier.services.is_empty() => return Self(Arc::clone(nodes)),
+            // The simulation that all stacks of the change share starts from these specs too, so reuse its start.
             Some(it) if it.shares_transition(earlier) => {
                 return Self(Arc::clone(&it.swarm.transition().changed.before));
             }
@@ -212,7 +225,11 @@ impl EarlierSwarm {
         }
 
         let member = SwarmMember { specs: earlier.clone(), ..SwarmMember::default() };
-        let StackInSwarm { swarm, index, .. } = StackInSwarm::of(member, nodes, in_swarm, false);
+        let is_same_state = false;
+        let StackInSwarm { swarm, index, .. } =
+            StackInSwarm::of(member, nodes, in_swarm, is_same_state);
+        // A guess must not cause a failure. So a stack that might not be deployed is placed alone, and of the other
+        // stacks, only the services of known size take room.
         let simulation = if swarm.entries[index].may_be_undeployed {
             swarm.simulate([(index, SimulatedServices::All)].into_iter())
         } else {
@@ -226,16 +243,21 @@ impl EarlierSwarm {
         in_swarm.member().keeps(earlier).then(|| Self(Arc::clone(&in_swarm.swarm.before)))
     }
 
-    /// Returns the place of one of today's stacks, if they are deployed to this swarm.
+    /// Returns a handle for the same stack as `today`, in a model whose deploys start from this earlier state.
+    ///
+    /// Simulations are slow, so an existing model is reused if it starts from this state.
     pub fn place(&self, today: &StackInSwarm) -> StackInSwarm {
         let StackInSwarm { swarm, index, .. } = today;
         let starts_here = |it: &SwarmModel| Arc::ptr_eq(&it.before, &self.0);
 
+        // The `transition` has the two models that all stacks of a change share: one judges the changed stacks, and one
+        // the others.
         match swarm.past.transition.get().filter(|it| starts_here(&it.changed)) {
             Some(it) if swarm.is_changed(*index) => StackInSwarm::new(&it.changed, *index),
             Some(it) => StackInSwarm::new(&it.others, *index),
             None if starts_here(swarm) => today.clone(),
             None => {
+                // Build a model that judges only this stack. The others just take room in it.
                 let own = SwarmModel::with_focus(
                     swarm.entries.clone(),
                     Arc::clone(&self.0),
@@ -246,8 +268,10 @@ impl EarlierSwarm {
         }
     }
 
-    /// Returns the `nodes` with the services and tasks of one stack and of the inventory. Only the simulation
-    /// needs those of the other stacks.
+    /// Fills the inventory `nodes` with the simulated services and tasks of the stack that has the `earlier` specs, and
+    /// with those that the inventory lists itself.
+    ///
+    /// Those of the other stacks are left out, because only the simulation needs them.
     pub fn part(&self, earlier: &Specs, mut nodes: Cluster) -> Cluster {
         let names: FxHashSet<&str> = (earlier.services.values().map(|it| &*it.name))
             .chain(nodes.services.iter().flatten().map(|it| &*it.name.value))

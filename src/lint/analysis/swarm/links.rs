@@ -55,15 +55,19 @@ impl StackLinks {
 }
 
 impl NamedHosts {
+    /// Collects the hosts that a service depends on, from the addresses in its settings and configs (`calls`).
+    /// `has_ports` is whether it publishes a port.
     fn of(spec: &ServiceSpec, calls: &[ServiceCall], has_ports: bool) -> Self {
         let mut hosts = Self { service: spec.name.clone(), ..Self::default() };
-        for call in
-            calls.iter().filter(|it| it.is_connection() && it.balancing != Balancing::Scrape)
-        {
+        // Prometheus keeps working if a target that it scrapes is down.
+        let is_needed =
+            |call: &&ServiceCall| call.is_connection() && call.balancing != Balancing::Scrape;
+        for call in calls.iter().filter(is_needed) {
             match call.source {
                 CallSource::Config(_) => hosts.in_configs.push(call.host.clone()),
                 _ => hosts.in_settings.push(call.host.clone()),
             }
+            // Clients from outside reach this host through the published ports of a reverse proxy.
             if has_ports && is_upstream(call, spec) {
                 hosts.forwarded.push(call.host.clone());
             }

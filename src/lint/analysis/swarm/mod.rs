@@ -234,12 +234,18 @@ impl SwarmModel {
         Self::build(entries, before, focus, Vec::new())
     }
 
+    /// Creates a model of the stacks in `entries`, which are deployed in this order to the swarm `before`. Its
+    /// simulations only run when they are first needed.
+    ///
+    /// If `focus` is set, only the stacks with these indexes are judged. `running_links` has the hosts that are named
+    /// in the files of stacks that already run.
     fn build(
         mut entries: Vec<SwarmEntry>,
         before: Arc<Cluster>,
         focus: Option<BTreeSet<usize>>,
         running_links: Vec<Arc<StackLinks>>,
     ) -> Arc<Self> {
+        // `may_be_undeployed` means that another stack is more likely to be deployed, so it needs a second stack.
         if let [only] = &mut entries[..] {
             only.may_be_undeployed = false;
         }
@@ -406,10 +412,11 @@ impl StackInSwarm {
         }
     }
 
-    /// Returns the place of `member` on the nodes of `cluster`. That is `known`, unless it was made for other
-    /// files, such as those before a fix, or for another state of the swarm.
+    /// Returns a handle through which the stack `member` reads its simulations on the nodes of `cluster`.
     ///
-    /// `is_same_state` says whether `known` was made for `cluster`. Reusing it saves simulating the swarm again.
+    /// `known` is an existing handle for this stack, and `is_same_state` says whether it was made for `cluster`.
+    /// Reusing it saves simulating the swarm again. If it was made for other files, such as those before a fix, or for
+    /// another state, only its other stacks are kept.
     pub(super) fn of(
         member: SwarmMember,
         cluster: &Cluster,
@@ -423,10 +430,13 @@ impl StackInSwarm {
             return known.clone();
         }
 
+        // The files differ, so this needs a variant of the model. A fixed stack is analyzed several times, so the
+        // latest variant is cached, and only dropped if it is for another stack or for other files.
         let mut latest = known.swarm.latest_variant.lock().unwrap_or_else(PoisonError::into_inner);
         latest.take_if(|it| it.index != known.index || !it.member().is_like(&member));
         let build = || {
             let variant = Self::replacing(Some(known), member, Arc::clone(&known.swarm.before));
+            // This lets the variant reuse the original's search for a placement.
             variant.swarm.original.get_or_init(|| Arc::downgrade(&known.swarm));
             variant
         };
@@ -461,17 +471,22 @@ impl StackInSwarm {
         self.member().is_rejected
     }
 
-    /// The simulation in which every failure of this stack is certain, given its own values.
+    /// Returns the simulation by which this stack is judged. It has all of the stack's own services, but nothing of
+    /// other stacks that rests on a guess, so that a wrong guess about them can't cause an error here.
     pub(super) fn simulation(&self) -> &Simulation {
         let swarm = &self.swarm;
         let own = self.index;
         if self.entry().may_be_undeployed {
+            // It may never run next to the other stacks, so it is simulated alone.
             self.own.get_or_init(|| swarm.simulate([(own, SimulatedServices::All)].into_iter()))
         } else if self.member().uncertain.is_empty() {
+            // The shared simulation only lacks services of unknown size, as with `replicas: ${COUNT}`, and it has none.
             swarm.certain()
         } else if swarm.entries.len() == 1 {
+            // There is no other stack whose guesses would have to be left out.
             swarm.whole()
         } else {
+            // Include its own services of unknown size, but not those of the other stacks.
             self.own.get_or_init(|| {
                 swarm
                     .simulate(swarm.deployed().map(|at| (at, SimulatedServices::all_if(at == own))))
@@ -503,7 +518,9 @@ impl StackInSwarm {
 
         let earlier: Vec<usize> =
             swarm.deployed().filter(|index| self.can_follow(*index)).collect();
-        // A stack that might not be deployed is otherwise simulated alone, so it has never met the others.
+        // Another simulation can only show something new in two cases: this stack might not be deployed, and so has
+        // only been simulated alone, or a stack after it in the shared simulation lacks room, and might come first
+        // instead.
         let competes_for_room = self.may_be_undeployed() || self.has_waiting_successor(&earlier);
         competes_for_room.then(|| {
             let others = earlier.into_iter().map(|index| (index, SimulatedServices::OfKnownSize));

@@ -32,6 +32,8 @@ pub(super) struct UnparsedLines<'a> {
 }
 
 impl<'a> UnparsedLines<'a> {
+    /// Collects the lines of a stack that the YAML parser couldn't read as written, with the keys and services around
+    /// them. It also collects the values that a typing slip has changed. A finding about any of these may be false.
     pub(super) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
         let mut unparsed = Self {
             is_broken: stack.is_broken(),
@@ -40,7 +42,9 @@ impl<'a> UnparsedLines<'a> {
         };
         for file in &stack.files {
             let text = sources.get(file.source).text.as_str();
+            // After a line that is indented with a tab, the structure of its whole service is in doubt.
             unparsed.lines.extend(objects_with_tabs(&file.document, text));
+            // The parser has skipped these lines, or guessed what they mean.
             for &lines in &file.document.guessed {
                 unparsed.lines.push(lines);
                 unparsed.texts.push(text.get(lines.range()).unwrap_or_default());
@@ -56,14 +60,18 @@ impl<'a> UnparsedLines<'a> {
         unparsed
     }
 
-    /// Records the key of `map` that encloses `lines`, and recurses into its value. `end` is the
-    /// byte offset at which the mapping ends.
+    /// Records the keys under which the unparsed `lines` stand, such as `services`, `web` and `ports`, starting with
+    /// the one in `map`. `end` is the byte offset at which that mapping ends.
     fn record_enclosing_keys(&mut self, map: &Map, text: &str, lines: Span, end: usize) {
+        // An entry that comes from a merge key or an alias is written elsewhere in the file.
         let own: Vec<_> = map.entries.iter().filter(|it| it.key.via.is_none()).collect();
+        // The candidate is the last key that starts before the lines end. Its text goes up to the next key.
         let Some(at) = own.iter().rposition(|it| it.key.span.start() < lines.end()) else { return };
         let end = own.get(at + 1).map_or(end, |it| it.key.span.start());
         let entry = own[at];
 
+        // The parsed value can end before lines that were skipped, which still belong to it if they are indented
+        // further.
         let is_inside = entry.node.span().end() > lines.start()
             || indentation(text, lines.start()) > indentation(text, entry.key.span.start());
         if lines.start() < end && is_inside {
@@ -99,16 +107,19 @@ impl<'a> UnparsedLines<'a> {
         })
     }
 
-    /// Marks the findings that might disappear once the unparsed lines are fixed.
+    /// Marks the findings that might disappear once the lines that the YAML parser couldn't read are fixed, so that
+    /// they can be hidden.
     pub(super) fn add_assumptions(&self, findings: &mut [Finding<Stated>], sources: &Sources) {
         if self.lines.is_empty() && self.slipped_values.is_empty() {
             return;
         }
 
-        // A template never becomes readable, so hiding what a change does to it would hide that for good.
-        for finding in
-            findings.iter_mut().filter(|it| self.is_broken || it.origin != FindingOrigin::Change)
-        {
+        for finding in findings {
+            // Without a syntax error, the lines belong to a template, such as `{% include %}`. Nobody will fix those,
+            // so a finding about a change would stay hidden for good.
+            if !self.is_broken && finding.origin == FindingOrigin::Change {
+                continue;
+            }
             if rules::lookup(finding.rule)
                 .is_some_and(|it| self.might_explain(it, finding, sources))
             {

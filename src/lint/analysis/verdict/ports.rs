@@ -34,7 +34,11 @@ pub struct PortFacts {
 }
 
 impl PortsOutcome {
+    /// Decides the result of `swarm-plan ports`, from the `matrix` of the ports that the swarm needs. The most serious
+    /// outcome that applies wins.
     pub fn of(matrix: &Matrix, facts: PortFacts) -> Self {
+        // An inner port is only for traffic between nodes, so a single node needs none. `unforeseen` has the services
+        // that publish a port whose number Docker chooses.
         let needs_no_port = matrix.cluster.nodes.len() == 1
             && matrix.unforeseen.is_empty()
             && matrix.rows.iter().all(|it| it.purpose.is_inner());
