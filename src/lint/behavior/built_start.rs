@@ -58,22 +58,28 @@ pub(crate) struct BuiltStart<'a> {
 }
 
 impl<'a> BuiltStart<'a> {
-    /// Returns `None` if the service has no Dockerfile, or starts through an entrypoint or a script that was not read.
-    /// An unknown variable is accepted only as the value of an option.
+    /// Works out what the container of a service runs at its start, from the stack file, its Dockerfile and its start
+    /// scripts.
+    ///
+    /// Returns `None` if the service has no Dockerfile, or if any step of the start is unknown. Rules can therefore
+    /// conclude that the container does nothing else.
     pub(crate) fn of(service: &'a Named<Service>, stack: &'a Stack) -> Option<Self> {
         let dockerfile = stack.images.dockerfile(service)?;
         let has_entrypoint = service.entrypoint.is_some() || !dockerfile.entrypoint.is_empty();
+        // An entrypoint from the base image could do anything, unless that image is known to just run its arguments.
         if !has_entrypoint && !has_plain_base(dockerfile) {
             return None;
         }
 
         let mut texts = start_items(service, dockerfile);
         let mut line = CommandLine::of(&texts);
+        // An unknown variable could name any program or file, unless it is an option's value, as in `--level ${LEVEL}`.
         if has_unknown(command_line(service)) && line.commands.iter().any(has_variable_operand) {
             return None;
         }
 
         let mut scripts = Vec::new();
+        // If the entrypoint is a script with `exec "$@"`, its arguments are the real command.
         if let Some(arguments) = passed_arguments(&line, dockerfile) {
             scripts.extend(script_of(&line.commands[0], dockerfile));
             line = arguments;
@@ -81,6 +87,7 @@ impl<'a> BuiltStart<'a> {
         for command in &line.commands {
             match script_of(command, dockerfile) {
                 Some(script) => scripts.push(script),
+                // A script whose text we don't have can do anything.
                 None if looks_like_script(command.program()) => return None,
                 None => {}
             }
@@ -94,6 +101,7 @@ impl<'a> BuiltStart<'a> {
             Some(own) => known_items([own]).next().map(|it| it.as_str()),
             None => dockerfile.layout.working_dir.as_deref(),
         };
+        // The line is incomplete if a part of its `sh -c` script couldn't be parsed.
         (!line.is_incomplete).then_some(Self { dockerfile, line, texts, working_dir })
     }
 
@@ -121,11 +129,14 @@ impl<'a> BuiltStart<'a> {
             let arguments: Vec<_> = arguments.iter().map(|it| it.text.as_str()).collect();
             interpreted_file(&arguments)?
         } else if PACKAGE_RUNNERS.contains(&command.program()) {
+            // `npm start` finds its command in `package.json`, but an option such as `--prefix` can select another one.
             let has_option = arguments.iter().any(|it| it.text.starts_with('-'));
             (!has_option).then_some("package.json")?
         } else {
+            // A name without a slash is looked up in `PATH`.
             Some(program.text.as_str()).filter(|it| it.contains('/'))?
         };
+        // With a variable or a wildcard, the file isn't known.
         absolute(file, working_dir).filter(|it| !it.contains(['$', '*']))
     }
 
@@ -196,7 +207,7 @@ fn calls_other_script(script: &str, dockerfile: &ImageConfig) -> bool {
     parsed.is_incomplete || parsed.commands.iter().any(|it| may_be_script(it, dockerfile))
 }
 
-/// Whether a command of a start script might be another script.
+/// Whether a command of an image's start script might run a further script, whose steps we don't see.
 fn may_be_script(command: &ProgramInvocation, dockerfile: &ImageConfig) -> bool {
     let Some(first) = command.words.first() else { return false };
     let program = command.program();
@@ -205,17 +216,17 @@ fn may_be_script(command: &ProgramInvocation, dockerfile: &ImageConfig) -> bool 
         return command.words.get(1).is_none_or(|it| !it.text.ends_with("/bin/activate"));
     }
 
+    // A variable can name any program. `"$@"` is an exception, because it runs the container's command, which is known.
     let is_variable = first.expansion.is_some() && position_of_arguments(command) != Some(0);
-    // The file that replaces the shell is usually the server.
+    // A file that the Dockerfile copies, such as `./bin/setup`, can be a script without an ending. But the one after
+    // `exec` is usually the server, and a framework's tool such as `./manage.py` is known.
     let is_own_tool = first.text.contains('/')
         && !command.replaces_shell
         && !FRAMEWORK_TOOLS.contains(&program)
         && dockerfile.program_paths(&first.text).iter().any(|it| dockerfile.layout.has_copy_at(it));
-    is_variable
-        || is_own_tool
-        || command.target == WrapperTarget::ScriptFile
-        || program == "run-parts"
-        || looks_like_script(program)
+    // `sh setup` runs one script, and `run-parts` runs all in a directory.
+    let runs_scripts = command.target == WrapperTarget::ScriptFile || program == "run-parts";
+    is_variable || is_own_tool || runs_scripts || looks_like_script(program)
 }
 
 /// Returns the text of the script that a command starts, if it was read.

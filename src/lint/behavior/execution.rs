@@ -41,11 +41,13 @@ fn is_script(word: &Text) -> bool {
     !is_shell(&word.value) && word.starts_with('/') && !is_data
 }
 
-/// Returns the files that the container of a service executes when it starts.
+/// Returns the files that the container of a service executes when it starts, going by its `entrypoint` and the first
+/// word of its `command`.
 pub(crate) fn programs(service: &Service) -> Vec<ExecutedFile<'_>> {
     let command = service.command.iter().flatten().next();
     if service.entrypoint.is_none() {
-        // Docker's official images execute a script that they get. Any other file may be their configuration.
+        // The image's own entrypoint gets the command. That of an official image, which has no `/` in its name,
+        // executes a script, and others only probably do. A file that isn't a script may be their configuration.
         let is_official = resolved_image_text(service).is_some_and(|it| {
             !image_repository_name(&it.value).trim_start_matches("library/").contains('/')
         });
@@ -57,7 +59,8 @@ pub(crate) fn programs(service: &Service) -> Vec<ExecutedFile<'_>> {
     }
 
     let first = executed(service);
-    // A start script usually ends with `exec "$@"`.
+    // An entrypoint with an ending, such as `start.sh`, is a script that usually ends with `exec "$@"`, and so probably
+    // executes the command too. One without an ending may be a binary.
     let has_start_script = first.is_some_and(|it| is_script(it) && it.contains('.'));
     let passed = command.filter(|it| has_start_script && is_script(it));
     let first = first.map(|word| ExecutedFile { word, is_certain: true });
@@ -164,8 +167,11 @@ pub fn has_unknown_option(service: &Service) -> bool {
         || line.commands.iter().any(|it| is_unread_script(it, service))
 }
 
+/// Whether a command of a service runs a script whose text we don't see, and which might give the program further
+/// options.
 fn is_unread_script(command: &ProgramInvocation, service: &Service) -> bool {
     let Some(CommandWord { text: file, .. }) = command.words.first() else { return false };
+    // A command such as `echo` runs nothing, and one that starts with an option only has arguments for the entrypoint.
     if command.takes_text() || file.starts_with('-') {
         return false;
     }
@@ -175,10 +181,11 @@ fn is_unread_script(command: &ProgramInvocation, service: &Service) -> bool {
     let is_script = command.target == WrapperTarget::ScriptFile
         || matches!(ending, Some("sh" | "bash" | "py"))
         || matches!(name, "." | "source" | "eval");
+    // A file that the service mounts is the user's own, and is taken for a script even without an ending.
     if file.starts_with('/') && may_exist(service, file) {
         return is_script || ending.is_none();
     }
 
-    // The start script of the image only passes its arguments on.
+    // With these names, it is the start script of the image, which only passes its arguments on.
     is_script && !matches!(name, "docker-entrypoint.sh" | "entrypoint.sh")
 }

@@ -54,17 +54,21 @@ pub(crate) fn is_same_secret(one: &str, other: &str) -> bool {
     let is_close = |(one, other): (&String, &String)| {
         let shorter = one.len().min(other.len());
         let is_numbered = |word: &str| word.ends_with(|character: char| character.is_ascii_digit());
+        // Allow one wrong letter, and one more for every seven. The distance takes quadratic time, so skip huge words.
         let is_typo =
             || shorter < 64 && edit_distance_within(one, other, 1 + shorter / 7).is_some();
         let is_abbreviation = || one.starts_with(other) || other.starts_with(one);
+        // Very short words, such as `db` and `mq`, and numbered ones, such as `key1` and `key2`, differ on purpose.
         let may_vary = shorter >= 3 && !is_numbered(one) && !is_numbered(other);
         one == other || (may_vary && (is_abbreviation() || is_typo()))
     };
+    // The names differ only in separators and letter case, or else each pair of words is close.
     one.concat() == other.concat()
         || (one.len() == other.len() && one.iter().zip(&other).all(is_close))
 }
 
-/// Returns the place at which a stack names a file or its directory. The path is as the user sees it.
+/// Returns where a stack names a `file` as a config, a secret, an env file or a bind mount, so that a finding about the
+/// file can point there. Falls back to the nearest directory above it that the stack names.
 pub fn mention(file: &str, stack: &Stack) -> Option<Span> {
     let objects = stack.configs.iter().chain(&stack.secrets).flat_map(|it| &it.value.file);
     let services = stack.services.iter();
@@ -75,8 +79,10 @@ pub fn mention(file: &str, stack: &Stack) -> Option<Span> {
 
     let mut paths = Path::new(file).ancestors().filter(|it| it.file_name().is_some());
     paths.find_map(|path| {
+        // A source without `/` or `.`, as in `data:/data`, is a named volume.
         let mut same = all.clone().filter(|it| it.contains(['/', '.']));
         let found = same.find(|it| {
+            // The two paths can be relative to different directories, so it is enough that one ends with the other.
             Path::new(&it.value).ends_with(path) || path.ends_with(it.trim_start_matches("./"))
         });
         Some(found?.span())

@@ -14,7 +14,7 @@ pub const IMAGE_PATH: &str = "TaskTemplate.ContainerSpec.Image";
 /// The API path of a service's number of replicas.
 pub const REPLICAS_PATH: &str = "Mode.Replicated.Replicas";
 
-/// Returns the fields of a service in which a deploy overwrites a manual change.
+/// Returns the fields of a service in which a deploy overwrites a manual change, as from `docker service update`.
 pub fn overwritten<'a>(
     change: &'a Change,
     diff: &Diff,
@@ -25,6 +25,8 @@ pub fn overwritten<'a>(
 
     let mut fields = candidates(change, diff);
     fields.retain(|field| {
+        // A running value that no commit has was set by hand. The Git history answers that separately for the image,
+        // and gives `None` if it cannot tell.
         let by_history = if field.path == IMAGE_PATH {
             history.and_then(|it| it.has_image).map(|is_committed| !is_committed)
         } else {
@@ -41,8 +43,10 @@ pub fn has_overwritten(key: &str, diff: &Diff, histories: &ServiceHistories) -> 
     changes.any(|it| !overwritten(it, diff, histories).is_empty())
 }
 
-/// Returns the changed fields that might hold a manual change worth keeping.
+/// Returns the fields of a running service that a deploy overwrites, and that someone may have set by hand, as with
+/// `docker service update`.
 pub fn candidates<'a>(change: &'a Change, diff: &Diff) -> Vec<&'a Field> {
+    // An old state that is derived from earlier stack files has no manual changes.
     let is_of_real_service = diff.running.is_real_swarm() && change.object == Object::Service;
     let Some(service) = diff.running.service(&change.name).filter(|_| is_of_real_service) else {
         return Vec::new();
@@ -50,11 +54,13 @@ pub fn candidates<'a>(change: &'a Change, diff: &Diff) -> Vec<&'a Field> {
 
     let is_overwritten = |field: &Field| match field.outcome {
         Outcome::InPlace | Outcome::Scale | Outcome::Restart => true,
+        // With this note, the field certainly changes. It is only unknown whether tasks must move to other nodes.
         Outcome::Unknown => field.note == Some(FieldNote::MovesUnknown),
         _ => false,
     };
     let mut fields: Vec<_> =
         change.fields.iter().filter(|it| is_overwritten(it) && is_setting(it)).collect();
+    // An image that the last deploy has set is no manual change, and one that this deploy sets again isn't lost.
     fields.retain(|it| it.path != IMAGE_PATH || replaces_updated_image(it, service));
 
     // Overwriting a hotfix that crashes loses nothing, and the deploy that replaces it must not be blocked.

@@ -13,6 +13,8 @@ pub fn closest_spelling<'a>(
     nearest_of(word, &mut candidates.into_iter())
 }
 
+/// Returns the candidate that a misspelled `word` most likely meant, if one is close enough. Letter case, and `-` for
+/// `_`, don't count as differences.
 fn nearest_of<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> Option<&'a str> {
     // The edit distance takes quadratic time, and such a long word is not a typo.
     if word.len() > 200 {
@@ -22,6 +24,7 @@ fn nearest_of<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> 
     let plain = |it: &str| it.to_lowercase().replace('-', "_");
     let written = plain(word);
     let length = written.chars().count();
+    // Allow one wrong letter for every three, but at least one and at most three.
     let limit = (length / 3).clamp(1, 3);
 
     // The edit distance is at least the difference in length, so skip candidates that are too far
@@ -30,6 +33,7 @@ fn nearest_of<'a>(word: &str, candidates: &mut dyn Iterator<Item = &'a str>) -> 
     let near = candidates.filter(|it| *it != word).filter(is_near);
     let near = near.filter_map(|it| Some((edit_distance_within(&written, &plain(it), limit)?, it)));
     let (distance, candidate) = near.min()?;
+    // Don't suggest a candidate so short that all of it may differ, such as `x` for `y`.
     (candidate.chars().count() > distance).then_some(candidate)
 }
 
@@ -140,23 +144,27 @@ pub fn backticked_short_list<'a>(names: impl IntoIterator<Item = &'a str>) -> St
 
 /// Formats user text in backticks, on one line and truncated to 60 characters.
 pub fn backticked(word: &str) -> String {
-    cut(word, 60)
+    backticked_at_most(word, 60)
 }
 
 /// Like [`backticked`] with a higher limit, for text that the user should copy.
 pub(crate) fn backticked_snippet(text: &str) -> String {
-    cut(text, 200)
+    backticked_at_most(text, 200)
 }
 
 /// Formats a path in backticks. A long path loses its start, because the end is more informative.
 pub(crate) fn backticked_path(path: &str) -> String {
     const MOST: usize = 100;
-    let Some((at, _)) = path.char_indices().rev().nth(MOST) else { return cut(path, MOST) };
+    let Some((at, _)) = path.char_indices().rev().nth(MOST) else {
+        return backticked_at_most(path, MOST);
+    };
     let end = &path[at..];
-    cut(&format!("…{}", end.find('/').map_or(end, |it| &end[it..])), MOST + 1)
+    backticked_at_most(&format!("…{}", end.find('/').map_or(end, |it| &end[it..])), MOST + 1)
 }
 
-fn cut(word: &str, most: usize) -> String {
+/// Formats text in backticks for a message. Escapes line breaks and tabs, and cuts it off after `most` characters.
+fn backticked_at_most(word: &str, most: usize) -> String {
+    // Most words are short, and have no control character or backtick.
     if word.len() <= most && word.bytes().all(|it| it >= b' ' && it != b'`') {
         return ["`", word, "`"].concat();
     }

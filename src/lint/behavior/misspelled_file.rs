@@ -45,12 +45,14 @@ enum Likeness {
     OtherFile,
 }
 
-/// Compares two file names. Those of other environments or with other numbers, such as `node2.env`, are other files.
+/// Decides whether the `written` name of a missing file is a typo (a *slip*) for an `existing` one. A name with another
+/// environment or number, such as `node2.env` next to `node1.env`, means another file.
 fn likeness(written: &str, existing: &str) -> Likeness {
     let [written, existing] = [written, existing].map(|it| it.to_lowercase().replace('-', "_"));
     let digits = |name: &str| name.replace(|it: char| !it.is_ascii_digit(), "");
     let is_separator = |it: char| !it.is_alphanumeric();
     let mut pairs = written.split(is_separator).zip(existing.split(is_separator));
+    // The first word in which the names differ, such as `api` and `app`.
     let (one, other) = pairs.find(|(one, other)| one != other).unwrap_or_default();
 
     let environment = |word: &str| ENVIRONMENTS.iter().position(|it| it.contains(&word));
@@ -67,6 +69,7 @@ fn likeness(written: &str, existing: &str) -> Likeness {
         return Likeness::OtherFile;
     }
 
+    // In a short word, another letter can make another word, as in `api` and `app`. Swapped letters are just a slip.
     let is_swapped = one.chars().all(|it| other.contains(it));
     let is_short = one.len() == other.len() && one.len() <= SHORT_WORD;
     if is_short && !is_swapped { Likeness::SlipOrOtherWord } else { Likeness::Slip }

@@ -41,7 +41,8 @@ pub(crate) fn read(stack: &Stack, disk: &dyn Files) -> BTreeMap<String, String> 
     paths.into_iter().filter_map(text_at).collect()
 }
 
-/// Returns the single files of a service. Of a mounted directory, it has only the files that a known program loads.
+/// Returns the files of the repository that a service gets as configs or bind mounts, with their texts. Of a mounted
+/// directory, it has only the files that a known program such as nginx loads.
 pub(crate) fn of_service<'a>(service: &Service, stack: &'a Stack) -> Vec<MountedText<'a>> {
     let of_programs = mounted(service, stack).into_iter().map(|(file, text)| MountedText {
         path: file.path,
@@ -51,6 +52,7 @@ pub(crate) fn of_service<'a>(service: &Service, stack: &'a Stack) -> Vec<Mounted
     });
     let mut texts: Vec<_> = of_programs.collect();
 
+    // Add the files that are mounted one by one, unless they are already listed. Each text is in one of two caches.
     let context = &stack.context;
     for mount in ContainerMounts::of(service, stack).all {
         let Some(path) = mount.source else { continue };

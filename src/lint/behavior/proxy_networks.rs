@@ -176,13 +176,16 @@ impl<'a> PeerService<'a> {
         })
     }
 
-    /// Whether the peer can be on the network that has this key in `stack`.
+    /// Whether this service, which can belong to another stack, might be on the network that has this `key` in `stack`.
+    /// If something is unknown, the answer is yes.
     pub(crate) fn may_be_on(self, key: &str, stack: &Stack) -> bool {
         let keys = attached_network_keys(self.service());
+        // Nothing is ruled out for a service on the node's own network, or on one whose name is unknown.
         if keys.contains(&"host") || has_unknown_network(self.service()) {
             return true;
         }
 
+        // `Exact` is a network that is external or has a `name`. `Prefixed` is one that Docker names `STACK_KEY`.
         match (self, swarm_name(key, stack)) {
             (_, SwarmName::Unknown) => true,
             (Self::Own(_), SwarmName::Exact(name)) => {
@@ -190,6 +193,8 @@ impl<'a> PeerService<'a> {
             }
             (Self::Own(_), SwarmName::Prefixed(_)) => keys.contains(&key),
             (Self::Neighbor(peer), SwarmName::Exact(name)) => {
+                // An empty name is unknown. The network can also be the peer's own, as `proxy_web` is for the key
+                // `web`.
                 peer.names.iter().any(|(network, _)| network == name || network.is_empty())
                     || keys.iter().any(|it| has_key(name, it))
             }

@@ -34,18 +34,24 @@ pub fn refused_removals<'a>(scripts: &'a Builds, stack: &'a Stack) -> Vec<Refuse
     removals
 }
 
+/// Checks a secret or config that a deploy script removes and creates again, as with `docker secret rm db_password`.
+///
+/// Swarm refuses to remove it while services use it. Returns those services, or `None` if the stack has none.
 fn refused_removal<'a>(
     recreated: &'a RecreatedObject,
     stack: &'a Stack,
 ) -> Option<RefusedRemoval<'a>> {
     let is_secret = recreated.kind == Object::Secret.word();
     let declarations = if is_secret { &stack.secrets } else { &stack.configs };
+    // The stack refers to what the script creates as `external`, by its `name` or else by its key.
     let declaration = declarations.iter().find(|it| {
         is_true(&it.external) && it.value.name.as_ref().unwrap_or(&it.name).value == recreated.name
     })?;
 
     let is_user = |service: &&Named<Service>| {
         let references = if is_secret { &service.secrets } else { &service.configs };
+        // `*` stands for an unknown stack name. `released_services` are those that the script removes or detaches
+        // first.
         let full_name = Namespace(known_name(stack).unwrap_or("*")).qualify(&service.name.value);
         references.iter().any(|it| text(it.source.as_ref()) == declaration.name.value)
             && !recreated.released_services.iter().any(|it| may_equal(it, &full_name))

@@ -42,7 +42,8 @@ pub struct Revert {
 }
 
 impl Revert {
-    /// Returns `None` unless the `new` spec undoes a setting of the last update of a `service`.
+    /// Describes how the `new` spec undoes the last update of a running `service`, by comparing both with the previous
+    /// spec that Swarm keeps. Returns `None` if no setting gets its previous value back.
     pub(crate) fn of_last_update(
         service: &RunningService,
         new: &ServiceSpec,
@@ -56,6 +57,7 @@ impl Revert {
             updated,
             differing: changed_paths(previous, new),
             half_undone: BTreeSet::new(),
+            // Only `docker stack deploy` writes this label, so a change to it shows that the update was a deploy.
             follows_release: previous.labels.get(IMAGE_LABEL)
                 != service.spec.labels.get(IMAGE_LABEL),
             committed_spec: None,
@@ -63,7 +65,8 @@ impl Revert {
         (!revert.restored().is_empty()).then_some(revert)
     }
 
-    /// Returns `None` unless the `new` spec of a `service` gets a setting of an `earlier` commit back.
+    /// Describes how the `new` spec of a running `service` goes back to its `earlier` version, from before some recent
+    /// commits. Returns `None` if no setting gets its earlier value back, or if the service wasn't updated recently.
     fn of_commit(
         earlier: &EarlierVersion,
         service: &RunningService,
@@ -71,10 +74,13 @@ impl Revert {
         stack: &Stack,
     ) -> Option<Self> {
         let mut differing = changed_paths(&earlier.spec, new);
-        // A setting with a variable from outside Git only equals another committed one.
+        // The earlier spec has `${NAME}` for each value that Git doesn't store, which never equals the real value. So a
+        // setting only counts as different if it differs in `HEAD` too, which has the same placeholders.
         if let Some(in_head) = &earlier.differing_in_head {
             differing.retain(|it| in_head.contains(it));
         }
+        // A commit is only half undone if one of the settings that it changed doesn't get its earlier value back. The
+        // image is exempt, because a revert can be built with a new tag.
         let is_kept = |path: &String| {
             path != IMAGE_PATH && earlier.updated.contains(path) && differing.contains(path)
         };
@@ -162,7 +168,11 @@ pub struct Reverts {
 }
 
 impl Reverts {
-    /// Finds what the deploy in `diff` undoes in the `edited` services, which are given by their keys.
+    /// Finds the services that the deploy in `diff` returns to earlier settings, among the `edited` ones, which are
+    /// given by their keys.
+    ///
+    /// Also finds the *barred* services, for which that is no deliberate revert, as when an outdated CI job deploys
+    /// over a newer commit.
     pub fn new<'k>(
         edited: impl Iterator<Item = &'k str>,
         histories: &ServiceHistories,
@@ -175,12 +185,13 @@ impl Reverts {
             let earlier = histories.get(&new.name).into_iter().flat_map(|it| &it.earlier_versions);
             let of_commits =
                 earlier.rev().filter_map(|it| Revert::of_commit(it, service, new, stack));
-            // Among equals, the last one wins.
+            // Choose the version of which the most settings come back. Among equals, the last one wins, which is the
+            // newest.
             let all = of_commits.chain(Revert::of_last_update(service, new, stack));
             Some((key.to_owned(), all.max_by_key(Revert::restored_setting_count)?))
         });
 
-        // Running the last good job again is how some teams roll back.
+        // A broken service is never barred, because running the last good job again is how some teams roll back.
         let is_broken = |service: &RunningService| service.is_down() || has_failed_update(service);
         let working =
             histories.iter().filter(|(name, _)| !diff.running.service(name).is_some_and(is_broken));
@@ -221,15 +232,19 @@ impl Reverts {
         self.barred.iter().map(|(key, reason)| (key.as_str(), reason))
     }
 
-    /// Returns the swarm as it was before the last deploy of the stack, if the deploy in `diff` reverts any of that.
+    /// Returns the swarm as it was before the last deploy of the stack. Returns `None` unless the deploy in `diff`
+    /// reverts at least one service.
     pub fn swarm_before_last_deploy(&self, diff: &Diff, stack: &Stack) -> Option<DeployedState> {
         self.all().next()?;
 
         let mut swarm = diff.running.clone();
         for (name, service) in diff.running.services_of(diff.name) {
             let key = Namespace(diff.name).strip(name);
+            // Swarm keeps the previous spec. Use it only if the update is recent, and returning to it would be
+            // deliberate, unlike the deploy of an outdated CI job.
             let previous = before_last_update(service, stack)
                 .filter(|(_, age)| *age <= RECENT && self.may_revert(key));
+            // A revert of several commits can go further back than that spec.
             let committed = self.of(key).and_then(|it| it.committed_spec.as_ref());
             if let Some(earlier) = committed.or(previous.map(|(spec, _)| spec)) {
                 swarm.services.get_mut(name)?.spec = earlier.clone();

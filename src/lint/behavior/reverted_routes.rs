@@ -4,27 +4,31 @@ use crate::behavior::calls::route::{Presence, RouteChange, RouteEvent};
 use crate::behavior::revert::Reverts;
 
 impl Reverts {
-    /// Whether a `lost` route came with a recent deploy that this one undoes, as when that had mistyped its host name.
-    /// `all` are the changes of routes that the `stack` with this name causes.
+    /// Whether the loss of a Traefik route needs no warning, because this deploy reverts the recent one that added it,
+    /// as when that had mistyped its host name.
+    ///
+    /// `all` are the changes of routes that the deploy of the stack named `stack` causes.
     pub fn excuse(&self, lost: &RouteChange, all: &[RouteChange], stack: &str) -> bool {
         let Some(key) = lost.key_in(stack) else { return false };
         let Some(revert) = self.of(key) else { return false };
 
-        // The earlier address may lack the protection, and we cannot know that the last deploy was the bad one.
+        // Still warn if the revert also takes back the middlewares of a route with a login or an IP address filter. The
+        // earlier address may lack that protection.
         let is_protected = lost.route.login != Presence::No || lost.route.filter != Presence::No;
         if is_protected && revert.restores(|path| is_router_option(path, lost, "middlewares")) {
             return false;
         }
 
-        // Half a revert is no decision against the URL, unless it brings back the one that the commit has replaced.
+        // A deploy that undoes only a part of a commit, as after a badly resolved conflict, may lose the route by
+        // accident. It is only excused if the route that the commit had replaced comes back.
         let comes_back = |other: &RouteChange| {
             other.change == RouteEvent::Appears
                 && other.key_in(stack) == Some(key)
                 && revert.restores(|path| configures(path, other, stack))
         };
-        let is_setting = |path: &str| configures(path, lost, stack);
-        revert.restores(is_setting)
-            && (!revert.is_partial_for(is_setting) || all.iter().any(comes_back))
+        let configures_lost_route = |path: &str| configures(path, lost, stack);
+        revert.restores(configures_lost_route)
+            && (!revert.is_partial_for(configures_lost_route) || all.iter().any(comes_back))
     }
 }
 

@@ -132,10 +132,16 @@ impl ServiceHistory {
             || self.uncommitted_fields.as_ref().is_none_or(|it| !it.is_empty())
     }
 
-    /// Forgets the changes by hand that the history of the service in an `other` environment explains.
+    /// Stops counting a running value as changed by hand if the commits explain it for an `other` environment of the
+    /// stack.
+    ///
+    /// The swarm might run that environment: with the variables of staging, the values of production look like manual
+    /// changes.
     pub fn excuse(&mut self, other: &Self) {
         match (&mut self.uncommitted_fields, &other.uncommitted_fields) {
+            // A field is only uncommitted if neither environment explains it.
             (Some(own), Some(unexplained)) => own.retain(|it| unexplained.contains(it)),
+            // This history cannot tell, but the other one explains every field.
             (own @ None, Some(unexplained)) if unexplained.is_empty() => {
                 *own = Some(BTreeSet::new());
             }
@@ -144,6 +150,7 @@ impl ServiceHistory {
         if other.has_image == Some(true) {
             self.has_image = Some(true);
         }
+        // `NoCommit` claims a change by hand, but the difference may only be the choice of environment.
         if self.commit == RunningCommit::NoCommit && other.commit != RunningCommit::NoCommit {
             self.commit = RunningCommit::Unknown(HistoryGap::OutsideGit);
         }

@@ -61,16 +61,19 @@ impl<'a> ServiceUpdate<'a> {
         hashed.filter(|(name, _)| is_changed(name)).map(|(name, _)| name.to_owned()).collect()
     }
 
-    /// Returns the earlier version with the values that a snapshot has hashed, as far as they stay the same.
+    /// Rebuilds the version of the service before the deploy from its old spec, so that it can be read like a service
+    /// of a stack file.
+    ///
+    /// A snapshot of a swarm stores possible secrets as hashes. Those that match a value of the new spec get that value
+    /// back.
     pub(crate) fn earlier_service(self) -> Named<Service> {
         let mut earlier = service_of(&revealed(self.old, self.new));
-        // A spec omits a port such as `${PORT}:80`. Unless the ports change, the earlier version had it too.
-        if !self
-            .change
-            .fields
-            .iter()
-            .any(|it| it.path.contains("Ports") && it.outcome != Outcome::Unknown)
-        {
+        let mut fields = self.change.fields.iter();
+        let ports_change =
+            fields.any(|it| it.path.contains("Ports") && it.outcome != Outcome::Unknown);
+        // A spec omits a port with an unknown variable, such as `${PORT}:80`. Unless the ports are known to change, the
+        // earlier version had it too.
+        if !ports_change {
             let is_omitted = |port: &&Port| {
                 let target = |port: &Port| port.target.as_ref().map(|target| target.value);
                 FieldValue::of(&port.published).is_unknown()

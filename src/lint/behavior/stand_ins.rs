@@ -58,7 +58,11 @@ impl StandIns {
         Self::of_versions(stack, stack_name, &[], &[sources], vocabulary)
     }
 
-    /// Like [`Self::of`], with the `old_marks` of an earlier version. `versions` has the new files, then the old ones.
+    /// Collects the placeholders of a stack, so that reports can print them as they are written. A placeholder such as
+    /// `{{ site.domain }}` is a *mark*, and the specs have its *stand-in* instead, `${site_domain}`.
+    ///
+    /// `old_marks` are those of an earlier version, and `versions` has the new files, then the old ones. `vocabulary`
+    /// has the words of our own messages, which must not be mistaken for stand-ins.
     pub fn of_versions(
         stack: &Stack,
         stack_name: &str,
@@ -80,11 +84,13 @@ impl StandIns {
             let name = UnknownDeployInputs::name_of_mark(mark);
             // A file can have both `__TAG__` and a real `${TAG}`.
             if !by_name.contains_key(&name) && !is_written(&format!("${{{name}}}")) {
+                // If the name means nothing else, it can be replaced even without `${}` around it.
                 let is_invented =
                     !is_written(&name) && !is_service(&name) && !vocabulary.contains(&name);
                 by_name.insert(name, StandIn { shown: shown_mark(mark), is_invented });
             }
         }
+        // A stack in an Ansible playbook has only the first word as its stand-in: `${site}` for `{{ site.domain }}`.
         if stack.tool.is_rewritten {
             let first_words = by_first_word(&marks).into_iter();
             for (word, shown) in first_words.filter(|(it, _)| !is_written(&format!("${{{it}}}"))) {
@@ -93,12 +99,13 @@ impl StandIns {
         }
 
         let keys = versions.first().map_or_default(|it| written_keys(stack, it));
-        let own_keys =
+        // A stand-in that our own messages contain is ambiguous, and isn't replaced in them. For example, the stand-in
+        // for `%PASSWORD%` is a part of `POSTGRES_PASSWORD_FILE`.
+        let ambiguous_keys =
             keys.iter().map(|(key, _)| *key).filter(|it| vocabulary.contains(&format!("`{it}`")));
-        // The stand-in for `%PASSWORD%` is a part of `POSTGRES_PASSWORD_FILE`.
-        let own_marks =
+        let ambiguous_marks =
             marks.iter().filter(|it| substitution_markers::has_stand_in(vocabulary, it));
-        let ambiguous = own_keys.map(str::to_owned).chain(own_marks.cloned()).collect();
+        let ambiguous = ambiguous_keys.map(str::to_owned).chain(ambiguous_marks.cloned()).collect();
 
         let services = keys.into_iter().flat_map(|(key, written)| {
             let full_names = (format!("{stack_name}_{key}"), format!("{stack_name}_{written}"));
@@ -142,7 +149,8 @@ impl StandIns {
         *text = parts.collect::<Vec<_>>().join("`");
     }
 
-    /// Rewrites the value in an edit. An expression that it quotes from the file stays whole.
+    /// Puts the placeholders of a template back into a `value` from the specs, for a report. For example,
+    /// `${site_domain}` becomes `{{ site.domain }}`.
     pub fn in_value(&self, value: &str) -> String {
         let is_of_name = |it: char| it.is_ascii_alphanumeric() || it == '_';
         let mut restored = String::new();
@@ -152,6 +160,8 @@ impl StandIns {
             let (before, word) = rest[..rest.len() - after.len()].split_at(start);
             let outside_braces = before.strip_suffix("${").zip(after.strip_prefix('}'));
 
+            // A name is replaced together with its `${` and `}`. Without them, it is only replaced if we made it up, so
+            // that it can't be an ordinary word.
             let (before, word, after) = match (self.by_name.get(word), outside_braces) {
                 (Some(it), Some((before, after))) => (before, it.shown.as_str(), after),
                 (Some(it), None) if it.is_invented => (before, it.shown.as_str(), after),

@@ -79,18 +79,23 @@ pub fn only_host(text: &str) -> Option<&str> {
     addresses(text, ExpectedValue::Host).into_iter().next().map(|it| &text[it.host])
 }
 
-/// Returns the addresses in `text`. Skips hosts that contain an unknown value such as `${NAME}`.
+/// Returns the addresses in `text`, such as URLs and `db:5432`. Skips hosts that contain an unknown value such as
+/// `${NAME}`.
+///
+/// `expect` is what the setting is known to hold, and decides whether a bare word such as `db` counts as a host.
 pub(super) fn addresses(text: &str, expect: ExpectedValue) -> Vec<AddressRanges> {
     let mut scanner = Scanner { text, found: Vec::new() };
+    // Most values can be skipped: without a hint, an address needs a form such as `db:5432`, `host=db` or `tasks.db`.
     if expect == ExpectedValue::Anything && !text.contains([':', '=']) && !text.contains(TASKS) {
         return scanner.found;
     }
-    // The words of a sentence are not hosts.
+    // The words of a sentence need not be hosts, unlike the items of a list such as `db1, db2`.
     let is_sentence = text.trim().contains(' ') && !text.contains(", ");
     let expect =
         if is_sentence && expect == ExpectedValue::Host { ExpectedValue::Address } else { expect };
 
     for mut word in words(text) {
+        // A word can be a list that mixes URLs with plain addresses.
         while let Some((before, rest)) = word.split_once("://") {
             let (list, scheme) = split_scheme(before);
             scanner.add_from_list(list, expect);
@@ -196,7 +201,7 @@ impl Scanner<'_> {
         }
     }
 
-    /// Adds the hosts of a URL. `rest` follows `://`.
+    /// Adds the hosts of a URL, of which `mongodb://db1:27017,db2:27017/shop` has two. `rest` follows `://`.
     fn url(&mut self, scheme: &str, rest: &str) {
         let Some(rest) = without_credentials(rest) else { return };
         if HOSTLESS.contains(&scheme) {
@@ -207,7 +212,10 @@ impl Scanner<'_> {
         for (at, authority) in rest.split(is_end).next().unwrap_or(rest).split(',').enumerate() {
             let (host, port) = split_port(authority);
             let number = port.and_then(|it| it.parse().ok());
+            // If the text after the colon is neither a number nor a variable, this is no `host:port`.
             if number.is_some() || port.is_none_or(|it| it.is_empty() || is_placeholder(it)) {
+                // A bare word after a comma need not belong to the URL, and an unknown scheme can have a token in place
+                // of a host, as `prowl://KEY` does.
                 let is_guess = (at > 0 && port.is_none()) || !is_protocol(scheme);
                 self.add(scheme, host, number, is_guess);
             }

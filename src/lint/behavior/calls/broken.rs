@@ -37,13 +37,16 @@ pub(crate) fn lost_names<'a>(diff: &Diff<'a>) -> Vec<LostName<'a>> {
 }
 
 impl LostName<'_> {
-    /// Whether a call reached the service under this name, and nothing that we know answers it now.
+    /// Whether a `call` stops working because the deploy removes this name of a service from a network, as `DB_HOST=db`
+    /// does when `db` is renamed.
     pub(crate) fn breaks(
         &self,
         call: &ServiceCall,
         stack: &Stack,
         running: &DeployedState,
     ) -> bool {
+        // After the deploy, the host is a service on another network, or no known service. `UnreadableLists` means that
+        // only a stack or a node that we don't see could have the name.
         let is_unanswered = match &call.resolution {
             HostResolution::Service(target) => target.shares_network == Some(false),
             other => matches!(other, HostResolution::Missing | HostResolution::UnreadableLists),
@@ -52,6 +55,7 @@ impl LostName<'_> {
             return false;
         }
 
+        // The call can also write the name as `tasks.NAME` or `NAME.NETWORK`.
         let host = call.host.to_ascii_lowercase();
         let network = [JoinedNetwork::named(self.network)];
         if !DnsQuery::parse(&host, &network).name.eq_ignore_ascii_case(self.name) {
@@ -59,8 +63,9 @@ impl LostName<'_> {
         }
 
         let mut foreign_names = foreign(running, stack).flat_map(names);
-        let stays = foreign_names.any(|it| it == (self.network, self.name));
-        !stays && self.network_has(&call.caller, stack, running)
+        let other_stack_answers = foreign_names.any(|it| it == (self.network, self.name));
+        // A caller that isn't on the network never reached the name.
+        !other_stack_answers && self.network_has(&call.caller, stack, running)
     }
 
     /// Whether a service is on the network of this name, before or after the deploy.

@@ -128,7 +128,7 @@ impl<'a> DnsMember<'a> {
         JoinedNetwork { key: Some(key), name, is_internal: is_internal(key, stack) }
     }
 
-    /// Like [`Self::networks`], for a service of another stack.
+    /// Returns the networks of a service of another stack, or only those on which it has the name `alias`.
     fn neighbor_networks(
         self,
         neighbor: &'a NeighborService,
@@ -138,11 +138,12 @@ impl<'a> DnsMember<'a> {
         let mut add = |name| joined.push(JoinedNetwork { key: None, name, is_internal: false });
         for (network, name) in &neighbor.names {
             if alias.is_none_or(|it| it.eq_ignore_ascii_case(name)) {
+                // The name of a network is empty if it depends on an unset variable.
                 add((!network.is_empty()).then(|| network.as_str().into()));
             }
         }
 
-        // A stack need not declare its default network.
+        // `names` only covers declared networks, and a stack need not declare its default network.
         if alias.is_none() && attached_network_keys(self.service).contains(&"default") {
             add(Some(self.prefixed("default")));
         }
@@ -153,11 +154,14 @@ impl<'a> DnsMember<'a> {
         Namespace(self.stack_name()).qualify(key).into()
     }
 
-    /// Returns the names that the service has in the swarm, as keys.
+    /// Returns the keys under which other stacks can find this service in an index: its full name, such as `shop_db`,
+    /// and its key, host name and aliases. Each of the latter is listed for each of its networks, and once without a
+    /// network.
     pub(super) fn dns_names(self) -> Vec<DnsName> {
         let mut keys = vec![DnsName::Full(self.id().full_name().to_ascii_lowercase())];
         let mut add = |name: &str, networks: &[JoinedNetwork]| {
             let name = name.to_ascii_lowercase();
+            // The empty name stands for a network whose name is unknown.
             let networks = networks.iter().map(|it| it.name.as_deref().unwrap_or_default());
             keys.extend(networks.map(|it| DnsName::On(it.to_owned(), name.clone())));
             keys.push(DnsName::Anywhere(name));
@@ -359,6 +363,7 @@ impl<'a> Dns<'a> {
         members
     }
 
+    /// Returns the services of the stack by their keys, host names and aliases. The index is built on first use.
     fn index(&self) -> &Index<'a> {
         self.index.get_or_init(|| {
             let mut index = Index::default();
@@ -366,11 +371,14 @@ impl<'a> Dns<'a> {
                 let member = DnsMember::own(service, self.stack);
                 let names = std::iter::once(&service.name).chain(&service.hostname);
                 for name in names.chain(member.aliases()) {
+                    // A name such as `${ALIAS}` or `{{.Node.Hostname}}` can't be looked up, so its service goes into a
+                    // separate list.
                     let all = if is_open(name) {
                         &mut index.open
                     } else {
                         index.by_name.entry(name.to_ascii_lowercase()).or_default()
                     };
+                    // List a service only once, even if it has the same alias on several networks.
                     if all.last().is_none_or(|it| !std::ptr::eq(it.service, service)) {
                         all.push(member);
                     }
@@ -456,7 +464,8 @@ impl<'a> Dns<'a> {
         }
     }
 
-    /// Returns the services with the name of a query, in the order in which they answer.
+    /// Returns the services of all stacks that have the name in a DNS `query`. Those that answer the `caller` come
+    /// first, in the order in which Docker asks its `networks`.
     fn candidates(
         &self,
         caller: DnsMember<'a>,
@@ -464,16 +473,19 @@ impl<'a> Dns<'a> {
         query: &DnsQuery,
     ) -> Vec<Candidate> {
         let candidate = |member| Candidate::new(caller, networks, member, query);
+        // A full name such as `shop_db` is indexed under its key, `db`.
         let key = Namespace(&self.stack.context.stack_name).key_of_host(query.name);
         let named = |name: &str| self.index().by_name.get(name).into_iter().flatten().copied();
         let own = named(query.name).chain(key.into_iter().flat_map(named));
         let mut all: Vec<_> = own.filter_map(candidate).collect();
 
-        // Docker asks no network after the first that answers.
+        // `turn` is the index of the network on which a service answers. Docker asks no network after the first that
+        // answers, so other stacks only matter up to that one.
         let last = all.iter().filter_map(|it| it.turn).min().map_or(networks.len(), |it| it + 1);
         let others = self.neighbors(caller, &networks[..last], query.name);
         all.extend(others.into_iter().filter_map(candidate));
 
+        // On the same network, prefer the caller's own stack, and then the service whose key is the name.
         all.sort_by_key(|Candidate { turn, target }| {
             (turn.is_none(), *turn, target.is_in_other_stack, target.name != NameKind::Short)
         });
@@ -533,17 +545,21 @@ impl<'a> Dns<'a> {
     }
 }
 
-/// Resolves a host that the `/etc/hosts` of a service's containers may have.
+/// Resolves a host by the `/etc/hosts` of a service's containers, which has their `extra_hosts` and their own
+/// `hostname`. Returns `None` if it isn't there, so that DNS decides.
 fn from_hosts_file(service: &Service, host: &str) -> Option<HostResolution> {
     let has_host = |entry: &str, separators: &[char]| {
         entry.split(separators).next().is_some_and(|it| it.eq_ignore_ascii_case(host))
     };
     let hostname = FieldValue::of(&service.hostname);
+    // An entry is `HOST:IP` or `HOST=IP`.
     if service.extra_hosts.iter().any(|it| has_host(it, &[':', '='])) {
         Some(HostResolution::Outside)
     } else if service.extra_hosts.iter().any(|it| could_start_with(it, host)) {
+        // An entry with an unknown variable may turn out to be for this host.
         Some(HostResolution::Unknown)
     } else {
+        // With `hostname: web.example.com`, both that name and `web` mean the container itself.
         hostname
             .is(|it| has_host(it, &[]) || has_host(it, &['.']))
             .then_some(HostResolution::Itself)
@@ -628,17 +644,21 @@ fn answering(candidates: &[Candidate]) -> Option<CallTarget> {
     })
 }
 
-/// Returns which addresses a caller gets for a `name` of a service.
+/// Returns whether Docker's DNS server answers a `query` with the virtual address of `service`, or with the addresses
+/// of its tasks. `name` is the kind of name that the query matches.
 fn answer(
     caller: DnsMember,
     service: &Named<Service>,
     name: NameKind,
     query: &DnsQuery,
 ) -> DnsAnswer {
+    // `tasks.NAME` lists the tasks, and a `hostname` belongs to the containers.
     if query.wants_tasks || name == NameKind::Hostname {
         return DnsAnswer::Tasks;
     }
 
+    // If a service calls itself and has a `hostname` such as `${NAME}`, that may be the same name, and would then lead
+    // to the container itself.
     let may_be_own_hostname =
         std::ptr::eq(caller.service, service) && service.hostname.as_ref().is_some_and(is_open);
     match service.endpoint_mode() {

@@ -61,13 +61,21 @@ impl<'a> HiddenPlaces<'a> {
         self.configs.iter().any(|path| path.ends_with(name))
     }
 
-    /// Removes the parts of an unresolved call that may come from a hidden value.
+    /// Removes the port and the scheme of a call if they may come from a value that reports must hide, such as a secret
+    /// variable or a file outside the repository.
+    ///
+    /// If the host may come from there too, `reduce` also makes sure that it is only shown if it is the name of a
+    /// service.
     pub(super) fn apply(&self, call: &mut ServiceCall) {
         let span = call.place.span;
         match &call.file {
+            // The address is in a config file outside the repository.
             Some(file) if self.configs.contains(file.path.as_str()) => reduce(call),
+            // The value isn't hidden, or the address is in the image, so that `span` is only where the image is named.
             None if call.source == CallSource::ImageHealthCheck || !self.contains(span) => {}
+            // The whole file is hidden, or the host isn't written in it, and so may come from the hidden variable.
             None if self.files.contains(&span.source) || call.span.is_none() => reduce(call),
+            // The host is written out, as in `postgres://shop:${PASSWORD}@db`. Keep only the parts that are too.
             None => {
                 let written =
                     self.sources.get(span.source).text.get(span.range()).unwrap_or_default();

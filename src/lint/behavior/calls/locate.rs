@@ -50,12 +50,13 @@ pub(super) fn span(
     Some(place.span.part(start, start + host_text.len()))
 }
 
-/// Whether the file has the scheme, the host and the port of a call outside all variables, as in
-/// `postgres://shop:${PASSWORD}@db:5432`. The deploy can replace a default, so that does not count.
+/// Whether the file writes out the scheme, the host and the port of a call, so that no variable can change them. That
+/// is true of `postgres://shop:${PASSWORD}@db:5432`, but not of `${HOST:-db}`, whose default the deploy can replace.
 pub(super) fn is_literal(call: &ServiceCall, stack: &Stack, sources: &Sources) -> bool {
     if !call.place.is_interpolated() {
         return true;
     }
+    // A call has no span if its host wasn't found in the text of the file.
     let Some(host) = call.span else { return false };
     let file = &sources.get(host.source).text;
     let before = file.get(call.place.span.start()..host.start()).unwrap_or_default();

@@ -25,6 +25,8 @@ fn declared<'a>(key: &str, stack: &'a Stack) -> Option<&'a Network> {
     stack.networks.iter().find(|it| it.name.value == key).map(|it| &it.value)
 }
 
+/// Returns the name that the network with this `key` gets in the swarm. Docker prefixes the key with the name of the
+/// stack, unless the network has a `name` or is `external`.
 pub(crate) fn swarm_name<'a>(key: &'a str, stack: &'a Stack) -> SwarmName<'a> {
     let declared = declared(key, stack);
     let external = FieldValue::of(declared.and_then(|it| it.external.as_ref()));
@@ -32,6 +34,7 @@ pub(crate) fn swarm_name<'a>(key: &'a str, stack: &'a Stack) -> SwarmName<'a> {
         FieldValue::Unknown(_) => SwarmName::Unknown,
         FieldValue::Known(name) => SwarmName::Exact(&name.value),
         FieldValue::Absent if external.is(|it| *it) => SwarmName::Exact(key),
+        // `external` comes from an unset variable, or the declaration is missing, which only `default` doesn't need.
         FieldValue::Absent
             if external.is_unknown() || (declared.is_none() && key != DEFAULT_NETWORK) =>
         {

@@ -61,6 +61,8 @@ struct CalledPort {
 }
 
 impl NeighborKey for CalledPort {
+    /// Returns the ports that a service of another stack calls, or that the Docker daemon calls for its logs or its
+    /// image. They are the keys for finding the users of a published port.
     fn of_service(stack: &NeighborStack, service: &NeighborService) -> Vec<Self> {
         let key = |host: &str, port: Option<u16>| {
             Some(Self {
@@ -70,6 +72,7 @@ impl NeighborKey for CalledPort {
         };
         let mut calls = Vec::new();
         settings::read(DnsMember::neighbor(stack, service), None, &mut calls);
+        // `localhost` is the container itself. It only means the node on the network `host`.
         calls.retain(|it| {
             !it.is_loopback() || attached_network_keys(&service.service).contains(&"host")
         });
@@ -79,9 +82,10 @@ impl NeighborKey for CalledPort {
     }
 }
 
-/// Returns the hosts and ports that the Engine calls for a service.
+/// Returns the hosts and ports to which the Docker daemon connects for a service: its log server and its registry.
 fn engine_calls(service: &Service) -> impl Iterator<Item = (PortNeed, &str, Option<u16>)> {
     let options = service.logging.iter().flat_map(|it| it.options.iter().flatten());
+    // Such options include `syslog-address` and `loki-url`.
     let targets = options.filter(|it| it.name.ends_with("-address") || it.name.ends_with("-url"));
     let default_port = |option: &str| {
         DEFAULT_LOG_PORTS.iter().find(|(name, _)| *name == option).map(|(_, port)| *port)
@@ -89,11 +93,13 @@ fn engine_calls(service: &Service) -> impl Iterator<Item = (PortNeed, &str, Opti
     let mut values: Vec<_> = targets
         .map(|it| (PortNeed::Logs, it.value.as_str(), default_port(it.name.as_str())))
         .collect();
+    // Without an address, the `fluentd` driver uses a default one.
     if values.is_empty()
         && service.logging.as_ref().is_some_and(|it| text(it.driver.as_ref()) == "fluentd")
     {
         values.push((PortNeed::Logs, FLUENTD, None));
     }
+    // In `localhost:5000/shop`, the part before the slash is the registry.
     if let Some((registry, _)) = text(service.image.as_ref()).split_once('/') {
         values.push((PortNeed::Image, registry, None));
     }

@@ -57,19 +57,23 @@ fn after_substitution(rest: &str) -> &str {
 }
 
 impl<'a> CommandScanner<'a> {
-    /// Returns the addresses in the next part of the command, each with the option that it follows.
+    /// Returns the addresses in `text`, each with the option that it follows.
+    ///
+    /// `text` is the next item of a command such as `["curl", "-f", "http://web"]`, and can be a whole shell script.
     pub(super) fn read(&mut self, text: &'a str) -> Vec<(&'a str, AddressRanges)> {
         let mut found = Vec::new();
         let lines = text.lines().filter(|line| !line.starts_with('#')).map(without_comment);
         for command in lines.flat_map(|line| line.split([';', '|', '&', '(', '`'])) {
-            // Only the first command of a part continues the one before it.
+            // The start of an item continues the command of the previous item. A later line or operator starts a new
+            // one.
             if range_in(text, command).start > 0 {
                 *self = Self::default();
             }
             self.read_command(command, text, &mut found);
         }
 
-        // A password can contain the operators of a shell.
+        // A password can contain the operators of a shell, at which a URL was cut above. In `postgres://app:12&ab@db`,
+        // `app` then looks like a host, but the `@` after it shows that it is the user.
         let is_user = |end: usize| {
             let rest = after_substitution(&text[end..])
                 .split(|it: char| it.is_whitespace() || it == '/')
@@ -100,8 +104,11 @@ impl<'a> CommandScanner<'a> {
         }
     }
 
-    /// Advances by one word. Returns the option that has a value in it, and that value, which is empty if
-    /// it cannot be an address.
+    /// Reads the next word of a shell command, and notes whether the command is a network client such as `curl`, or
+    /// only handles text, as `echo` does.
+    ///
+    /// Returns an option and its value, such as `--host` and `db`. The option is empty for an operand, and the value is
+    /// empty if it cannot be an address.
     fn word(&mut self, word: &'a str) -> (&'a str, &'a str) {
         let previous = std::mem::replace(&mut self.previous, word);
         let program = word.rsplit('/').next().unwrap_or(word);
@@ -109,27 +116,33 @@ impl<'a> CommandScanner<'a> {
         // Even an empty value must be a slice of the text.
         let no_value = &word[..0];
 
-        // `ping` is also a command of many clients.
+        // `ping` only counts at the start of a command, because it is also an argument, as in `redis-cli ping`.
         let is_program = program != "ping" || matches!(previous, "" | "!" | "until" | "while");
+        // A script such as `wait-for-it.sh` takes a host, but the shell's own `wait` doesn't.
         let is_wait_script = program.starts_with("wait") && program != "wait";
         let is_client = CLIENTS.contains(&program) || is_wait_script;
+        // A word with a colon is an address that only ends like a client, such as `http://web/ping`.
         if is_program && is_client && !word.contains(':') {
             self.is_client = true;
             return ("", no_value);
         }
 
+        // The value of an option is written as `--host=db` or `--host db`.
         let (option, value) = match word.split_once('=') {
             Some(pair) if word.starts_with('-') => pair,
             _ if previous.starts_with('-') && !previous.contains('=') => (previous, word),
             _ => ("", word),
         };
-        // A word that ends with a colon is the name of a header.
+        // The value of an option such as `--user` is no address, and neither is that of a header such as `Host: shop`.
         let is_other = OTHER_VALUES.contains(&option) || previous.ends_with(':');
         (option, if is_other { no_value } else { value })
     }
 
+    /// Returns the addresses in one argument of a shell command. `value` follows this `option`, which is empty for an
+    /// operand.
     fn addresses(&self, option: &str, value: &str) -> Vec<AddressRanges> {
         const DEVICE: &str = "/dev/tcp/";
+        // Bash opens a connection for `/dev/tcp/db/5432`, whatever the command is.
         if let Some((host, port)) = value.strip_prefix(DEVICE).and_then(|it| it.split_once('/')) {
             let mut found = addresses(host, ExpectedValue::Host);
             for it in &mut found {
@@ -139,9 +152,11 @@ impl<'a> CommandScanner<'a> {
             return found;
         }
 
+        // A command such as `echo` or `grep` doesn't connect to its arguments.
         if self.is_text {
             return Vec::new();
         }
+        // A plain `db` can only be a host after `-h` or `--host`, or as an argument of a client such as `curl`.
         let may_be_host = self.is_client || matches!(option, "-h" | "--host");
         addresses(value, if may_be_host { ExpectedValue::Address } else { ExpectedValue::Anything })
     }

@@ -21,7 +21,8 @@ const SERVERS: &[(&[&str], &[&str])] = &[
     (&["waitress-serve"], &["--host"]),
 ];
 
-/// Whether a command of a service tells a server to listen on `host`, in the value of this `option`.
+/// Whether a service tells a known server to listen on `host`, as `uvicorn --host web` does, so that it is no call.
+/// `option` is the option that precedes the host in the service's command.
 pub(super) fn listens_on(host: &str, option: &str, service: &Service) -> bool {
     let line = CommandLine::of(&command_line(service).map(|it| it.as_str()).collect::<Vec<_>>());
     let has_address = |command: &ProgramInvocation| {
@@ -31,7 +32,8 @@ pub(super) fn listens_on(host: &str, option: &str, service: &Service) -> bool {
 
     line.commands.iter().filter(|it| has_address(it)).any(|command| {
         let has = |wanted: &&str| command.words.iter().any(|it| program_name(&it.text) == *wanted);
-        // An operand can follow a switch such as `--noreload`, which then seems to be its option.
+        // An empty option in `SERVERS` means that the address is an operand. Any `option` matches that, because in
+        // `runserver --noreload web:8000`, the switch only seems to take the address.
         let takes_address = |own: &&str| own.is_empty() || *own == option;
         SERVERS
             .iter()

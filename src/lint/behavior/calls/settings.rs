@@ -142,6 +142,7 @@ impl Reader<'_> {
             let value_start = 0;
             self.setting(name, text, value_start, source);
 
+            // The port must be in the same file as the host, because one from another file may be private.
             if let ([call], Some(prefix)) =
                 (&mut self.calls[earlier_calls..], name.strip_suffix("HOST"))
             {
@@ -150,20 +151,24 @@ impl Reader<'_> {
         }
     }
 
+    /// Adds the addresses in the service's entrypoint and command, such as `db` in `--host=db` or `--host db`.
     fn command(&mut self) {
+        // The previous word, if it is an option that may take this one as its value.
         let mut option = "";
         for word in command_line(self.caller.service) {
             let is_option = word.starts_with('-');
-            let (setting, start) = match word.split_once('=') {
+            let (setting, value_start) = match word.split_once('=') {
                 Some((name, _)) if is_option => (name, name.len() + 1),
                 _ => (option, 0),
             };
             if word.contains(char::is_whitespace) {
+                // A word with spaces is read as a shell script, such as the argument of `sh -c`.
                 self.script([word], CallSource::Script);
             } else {
-                self.setting(setting, word, start, CallSource::Command);
+                self.setting(setting, word, value_start, CallSource::Command);
             }
-            option = if is_option && start == 0 && !word.contains(' ') { word } else { "" };
+            let awaits_value = is_option && value_start == 0 && !word.contains(' ');
+            option = if awaits_value { word } else { "" };
         }
     }
 
@@ -193,15 +198,18 @@ impl Reader<'_> {
         }
     }
 
+    /// Records an `address` in `text` as a call of the service. `setting` is the variable or option that has it.
     fn add(&mut self, setting: &str, text: &Text, address: &AddressRanges, source: CallSource) {
         let name = setting.to_ascii_uppercase();
+        // `IMAGE=redis:7` only looks like `host:port`, and reports must not show any part of a secret.
         if (name.contains("IMAGE") && address.scheme.is_empty()) || secret::is_secret_name(setting)
         {
             return;
         }
 
         let span = self.sources.and_then(|it| locate::span(text, &address.host, text.place, it));
-        // An unset variable leaves no trace in the value, so only the file shows that the host is whole.
+        // If an unset variable has left no `${…}` in the value, the host may be incomplete. Only keep it if the file
+        // has it as a whole word, which gives it a span.
         if text.place.is_unset() && span.is_none() && known_start(text).is_none() {
             return;
         }
@@ -227,17 +235,21 @@ fn has_ending(name: &str, endings: &[&str]) -> bool {
     })
 }
 
-/// Returns what a service does with the addresses of a setting, whose name is in upper case.
+/// Guesses from the name of a variable or option whether a service connects to its address, listens on it, or only
+/// tells it to others. `name` is in upper case. `Public` means that the service never looks the host up.
 fn role(name: &str, service: &Service) -> AddressRole {
     let has = |words: &[&str]| words.iter().any(|it| name.contains(it));
+    // `network.host` is where Elasticsearch listens. Kafka's `LISTENER_NAME` holds a label, and an LDAP "bind" is a
+    // login.
     let listens = has(&["BIND", "LISTEN", "NETWORK.HOST"]) && !has(&["LISTENER_NAME", "LDAP"]);
 
     match name {
         _ if has(&["ADVERTISE"]) => AddressRole::Advertise,
         _ if listens => AddressRole::Listen,
+        // `-b` is short for `--bind`, as in Gunicorn.
         "-B" => AddressRole::Listen,
         "HOSTNAME" | "--HOSTNAME" => AddressRole::Public,
-        // Traefik 1 only saves these options for other instances.
+        // `traefik storeconfig` of Traefik 1 only saves its options for other instances, and doesn't connect to Docker.
         "--DOCKER.ENDPOINT" if command_line(service).any(|it| it.value == "storeconfig") => {
             AddressRole::Public
         }

@@ -37,16 +37,22 @@ impl StaleCall {
     }
 }
 
-/// Returns the stale calls within a stack. `earlier` is its old version with its files, unless that is a swarm.
+/// Returns the calls that fail during a deploy, because the old tasks of a service still use a name or a port that the
+/// same deploy takes away.
+///
+/// For example, `api` moves from port 80 to 8080, and `web` gets the new port. Swarm updates both at once, so old tasks
+/// of `web` call port 80 of new tasks of `api`. `earlier` is the old version of the stack, if it comes from files and
+/// not from a swarm.
 pub fn of_deploy(diff: &Diff, stack: &Stack, earlier: Option<&Stack>) -> Vec<StaleCall> {
+    // Only a service that restarts with new settings has old and new tasks that differ.
     let mut restarts = ServiceUpdate::all(diff, stack);
     restarts.retain(|it| it.change.outcome == Outcome::Restart && it.is_edited());
     if restarts.is_empty() {
         return Vec::new();
     }
 
-    // Without `--prune`, a service that leaves the file keeps running, and keeps its names.
-    // In steps, it is removed only after its callers are updated.
+    // Without `--prune`, a service that leaves the file keeps running, and keeps its names. A deploy in ordered steps
+    // does prune it, but only after its callers are updated.
     let mut lost_names = lost_names(diff);
     lost_names.retain(|lost| {
         let is_pruned =
@@ -63,6 +69,7 @@ pub fn of_deploy(diff: &Diff, stack: &Stack, earlier: Option<&Stack>) -> Vec<Sta
             let reaches = |network: &str, name: &str| {
                 name.eq_ignore_ascii_case(host) && is_on(caller.old, network)
             };
+            // Either the name goes away, or it belongs to another service that stops listening on the port.
             let lost = if let Some(lost) = lost_names.iter().find(|it| reaches(it.network, it.name))
             {
                 Some(LostAddress::Name(lost.name.to_owned()))
@@ -87,16 +94,19 @@ fn is_on(spec: &ServiceSpec, network: &str) -> bool {
     spec.task_template.networks.iter().any(|it| it.target == network)
 }
 
-/// Returns the connections that the old version of a service makes, and the new one does not.
+/// Returns the connections that the old version of a service makes, and the new one does not. `earlier` is the old
+/// version of the stack, if its files are known.
 fn dropped_calls(
     update: ServiceUpdate,
     stack: &Stack,
     earlier: Option<&Stack>,
 ) -> Vec<ServiceCall> {
     let old = update.earlier_service();
+    // `old` is rebuilt from a spec and has no mounts, so config files such as `nginx.conf` come from the earlier stack.
+    // Without that, only the variables, the command and the health check of the old version are read.
     let with_files = earlier.and_then(|it| Some((it.service(&update.service.name)?, it)));
-    let (mounting, old_stack) = with_files.unwrap_or((&old, stack));
-    let mut dropped = calls::unresolved(&old, mounting, old_stack);
+    let (with_mounts, old_stack) = with_files.unwrap_or((&old, stack));
+    let mut dropped = calls::unresolved(&old, with_mounts, old_stack);
     dropped.retain(|it| it.role == AddressRole::Connect);
 
     if !dropped.is_empty() {

@@ -212,10 +212,12 @@ impl Help {
         self.with_cost(CostRole::DataCaveat, &sentence.into())
     }
 
-    /// Adds a `step` to each option that the help has so far, unless it is `None` because it is known not to apply.
+    /// Adds a further `step` to each of the alternative fixes (`options`) that the help has so far. Does nothing for
+    /// `None`.
     pub(crate) fn and_maybe(mut self, step: Option<impl Into<String>>) -> Self {
         let Some(step) = step.map(Into::into) else { return self };
         for option in &mut self.options {
+            // An option without a list of steps is one sentence, which gets the step as a further clause.
             if option.steps.is_empty() {
                 let (HelpAction::Words(end) | HelpAction::Run { rest: end, .. }) =
                     &mut option.action;
@@ -223,6 +225,7 @@ impl Help {
             } else {
                 option.steps.push(step.clone());
             }
+            // Reports group findings by `kind`, so it must differ from that of a finding without this step.
             if let Some(kind) = &mut option.kind {
                 kind.action = with_clause(&kind.action, &step);
             }

@@ -99,7 +99,11 @@ impl HelpOption {
         self.costs(CostRole::Preparation).chain(self.costs(CostRole::Step))
     }
 
-    /// Returns its condition, its action, what that leads to, and the further steps for which `is_shared` is false.
+    /// Puts this way to resolve a finding into words, such as "or, if it is unused, remove the port; that will cut off
+    /// `web`".
+    ///
+    /// `is_first` is whether no other option precedes it. The steps for which `is_shared` is true are left out, because
+    /// all options need them, and the help names them once.
     pub(super) fn in_words(
         &self,
         is_first: bool,
@@ -117,7 +121,7 @@ impl HelpOption {
         let line =
             self.costs(CostRole::Consequence).fold(action, |it, cost| with_clause(&it, cost));
 
-        // Without a goal to number them under, the actions share its line.
+        // If the option has no list of steps, any further steps become clauses of its sentence.
         if self.steps.is_empty() {
             let steps = self.further_steps().filter(|it| !is_shared(it));
             let line = steps.fold(line, |it, step| with_clause(&it, step));
@@ -127,6 +131,7 @@ impl HelpOption {
         let own = self.steps.iter().map(String::as_str);
         let all = self.costs(CostRole::Preparation).chain(own).chain(self.costs(CostRole::Step));
         let steps: Vec<_> = all.filter(|it| !is_shared(it)).collect();
+        // A single step needs no number.
         if let [only] = steps[..] {
             return self.alternative(format!("{line}: {only}"), Vec::new());
         }

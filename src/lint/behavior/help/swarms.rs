@@ -27,11 +27,14 @@ impl Help {
         SELECTION.replace_all(&self.to_string(), "").into_owned()
     }
 
-    /// Adds to each option the commands with which the `others` do the same on their swarms.
+    /// Extends this help so that it also covers the same finding on other swarms, whose helps are `others`.
+    ///
+    /// For example, an option that says to run a command with `--context prod` gains the clause "do the same with",
+    /// followed by the command for `--context staging`.
     pub fn add_commands_for_swarms_of(&mut self, others: &[Self]) {
         for (index, option) in self.options.iter_mut().enumerate() {
             let own = option.commands();
-            // The arguments can differ too, as the names of nodes do.
+            // A twin runs the same subcommand on another swarm. Its arguments can differ, as the names of nodes do.
             let is_twin = |command: &String| {
                 own.iter().any(|it| action(it) == action(command))
                     && own.iter().all(|it| selection(it) != selection(command))
@@ -40,11 +43,14 @@ impl Help {
             let twins: IndexSet<_> =
                 counterparts.flat_map(HelpOption::commands).filter(is_twin).collect();
 
+            // Find the last text of the option. If it has `ELSEWHERE`, an earlier call has already added the other
+            // swarms.
             let (HelpAction::Words(end) | HelpAction::Run { rest: end, .. }) = &mut option.action;
             let end = option.steps.last_mut().unwrap_or(end);
             if twins.is_empty() || end.contains(ELSEWHERE) {
                 continue;
             }
+            // If the option has lines to copy, the commands join those. Otherwise, they go into its sentence.
             if option.snippets.is_empty() {
                 let quoted: Vec<_> = twins.iter().map(|it| format!("`{it}`")).collect();
                 *end = with_clause(

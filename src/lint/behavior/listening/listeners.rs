@@ -101,8 +101,11 @@ pub(super) struct Listeners {
 }
 
 impl Listeners {
+    /// Finds the ports that a service listens on: those in its proxy's configuration `files`, those in its variables
+    /// and options, and the default ports of its image.
     pub(super) fn of(service: &Named<Service>, files: &[ProxyConfigFile], stack: &Stack) -> Self {
         let mut listeners = Self::default();
+        // A copy of a known image in a private registry may have been changed, so its default ports aren't known.
         let image = recognized_image(service).filter(|it| !it.is_copy());
         for file in files {
             listeners.read_file(file, service);
@@ -110,7 +113,7 @@ impl Listeners {
 
         let replaces_default =
             listeners.read_settings(service, stack) || files.iter().any(replaces_default_site);
-        // A setting replaces only the first of several default ports.
+        // A setting or a file replaces only the first of several default ports, which is the main one.
         let defaults = image.as_ref().map_or_default(default_ports);
         for (index, port) in defaults.into_iter().enumerate().skip(replaces_default.into()) {
             let place = service_report_location(service);
@@ -139,11 +142,13 @@ impl Listeners {
         }
     }
 
-    /// Adds the ports in variables and options. Returns whether one replaces the default port of the image.
+    /// Adds the ports that variables and options make the program listen on, such as `PORT=3000` or `--bind :80`.
+    /// Returns whether one of them replaces the default port of the image.
     fn read_settings(&mut self, service: &Named<Service>, stack: &Stack) -> bool {
         let mut settings = ProgramSetting::all(service);
         self.is_incomplete |= settings.len() > MAX_SETTINGS;
         settings.truncate(MAX_SETTINGS);
+        // The name of the service or its image says nothing about a port: in `redis`, `REDIS_PORT` is just `PORT`.
         let mut own_words = name_words(&service.name);
         own_words.extend(name_words(image_basename(service).unwrap_or_default()));
 
@@ -158,6 +163,7 @@ impl Listeners {
         let own_variables = server.as_ref().and_then(|it| it.program.port_variables.as_deref());
         let mut replaces_default = false;
         for setting in &settings {
+            // A well-known image may not read the variable at all, as PostgreSQL doesn't read `POSTGRES_PORT`.
             if !setting.is_argument() && server.as_ref().is_some_and(|it| it.ignores(&setting.name))
             {
                 continue;
@@ -165,22 +171,26 @@ impl Listeners {
             let mut words = name_words(&setting.name);
             let takes_number = takes_port_number(&words);
             let ports = ports_in(&setting.value, takes_number);
-            if ports.is_empty() && (setting.is_known() || !takes_number) {
+            let has_unknown_port = takes_number && !setting.is_known();
+            if ports.is_empty() && !has_unknown_port {
                 continue;
             }
 
             words.retain(|it| !own_words.contains(it));
             let is_of_image = own_variables.is_some_and(|it| it.contains(&setting.name));
             let is_main = is_of_image || is_main_name(&words);
+            // `DB_PORT` is a port that the service calls, unless its image is known to listen on that variable.
+            if !is_of_image && describes_other_service(setting, &words, &settings, stack) {
+                continue;
+            }
             // An env file often has the ports of all services, and those that the stack file publishes.
-            if (!is_of_image && describes_other_service(setting, &words, &settings, stack))
-                || (setting.is_from_env_file && !is_main)
-            {
+            if setting.is_from_env_file && !is_main {
                 continue;
             }
 
+            // If the main port comes from an unknown value, the program may listen on any.
             self.is_incomplete |= is_main && (!setting.is_known() || ports.contains(&None));
-            // If the variables of an image are not known, its default port may stay open.
+            // An option such as `--port` replaces the default. A variable only does if the image is known to read it.
             replaces_default |= is_of_image || (is_main && setting.is_argument());
             self.known.extend(ports.into_iter().flatten().map(|port| Listener {
                 port,
@@ -192,9 +202,11 @@ impl Listeners {
         replaces_default
     }
 
+    /// Adds the ports that a configuration `file` opens, with nginx's `listen` or the `bind` of `haproxy.cfg`.
     fn read_file(&mut self, file: &ProxyConfigFile, service: &Service) {
         let is_nginx = file.program == ConfiguredProgram::Nginx;
         for (index, directive) in file.directives.iter().enumerate() {
+            // `None` means that a port may be opened whose number we don't know.
             let port = match (file.program, &directive.words[..]) {
                 (ConfiguredProgram::Nginx, ["listen", address, ..])
                 | (ConfiguredProgram::HaProxy, ["bind", address, ..]) => {
@@ -202,6 +214,8 @@ impl Listeners {
                 }
                 (_, ["include", path]) if is_nginx && may_hide_server(path) => None,
                 (_, ["server"]) if is_nginx => {
+                    // A `server` block without `listen` uses port 80. The directives are a flat list, so the block is
+                    // taken to end at the next `server`.
                     let rest = file.directives[index + 1..].iter();
                     let mut block = rest.take_while(|it| it.words != ["server"]);
                     if block.any(|it| it.words[0] == "listen") {
@@ -302,10 +316,11 @@ fn describes_other_service(
     all: &[ProgramSetting],
     stack: &Stack,
 ) -> bool {
-    // An address such as `:80` cannot be called.
+    // An address such as `:80` or `0.0.0.0:80` can only be listened on, not called.
     if setting.value.contains(':') {
         return false;
     }
+    // A name with only general words, such as `HTTP_PORT`, is about the service itself.
     let mut subjects = words.iter().filter(|it| !MAIN_WORDS.contains(&it.as_str())).peekable();
     if subjects.peek().is_none() {
         return false;
@@ -314,6 +329,7 @@ fn describes_other_service(
     let is_service =
         |word: &str| stack.services.iter().any(|it| it.name.eq_ignore_ascii_case(word));
     let host_setting = setting.name.replace("PORT", "HOST").replace("port", "host");
+    // `QUEUE_HOST` names another host, unless it is one such as `0.0.0.0`. A name without `PORT` must not match itself.
     let is_remote_host = |it: &ProgramSetting| {
         it.name == host_setting && it.name != setting.name && !ANY_HOST.contains(&it.value.as_str())
     };

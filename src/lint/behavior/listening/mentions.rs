@@ -40,8 +40,11 @@ fn may_name_port_in(service: &Service, port: u32, counts: impl Fn(&str) -> bool)
         || command_line(service).any(|it| has_number(it, port))
 }
 
-/// Whether the program certainly listens only on its default ports, none of which is `port`.
+/// Whether a service that runs a well-known `program` certainly doesn't listen on `port`: it isn't one of the program's
+/// own ports, and nothing in the service could open it.
 pub fn lacks_port(service: &Service, program: &Program, port: u32) -> bool {
+    // A custom entrypoint, or a mounted file that the program reads, could set any port. `other_ports` says where the
+    // program takes its settings from, and is `None` if our list of its ports may be incomplete.
     let has_all_settings = match program.other_ports {
         None => false,
         Some(Settings::Options) => {
@@ -52,14 +55,19 @@ pub fn lacks_port(service: &Service, program: &Program, port: u32) -> bool {
         }
     };
     let mut test = service.healthcheck.iter().flat_map(|it| &it.test);
-    // A script, or a variable that a shell expands, can set anything.
+    // A shell, a script, or a variable that a shell expands can set anything. `sh` also matches `bash` and `start.sh`.
     let is_script = |it: &str| it.contains('$') || it.ends_with("sh");
 
+    let is_own_port =
+        || program.protocol(port).is_some() || may_open_unnamed(service, program, port);
+    let may_be_configured = || {
+        may_name_port_in(service, port, |it| !program.ignores_port_in(it))
+            || command_line(service).any(|it| is_script(it))
+    };
+    // A health check that uses the port suggests that it is open.
     has_all_settings
-        && program.protocol(port).is_none()
-        && !may_open_unnamed(service, program, port)
-        && !may_name_port_in(service, port, |it| !program.ignores_port_in(it))
-        && !command_line(service).any(|it| is_script(it))
+        && !is_own_port()
+        && !may_be_configured()
         && !test.any(|it| has_number(it, port))
 }
 

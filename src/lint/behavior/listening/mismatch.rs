@@ -43,18 +43,25 @@ impl PortChange {
         self.mismatches(&self.before.uses, &self.after.uses)
     }
 
-    /// Returns the mismatches among the uses `after` the change, given those `before` it.
+    /// Returns the uses of a service's ports that reached a listener `before` a change, and reach none `after` it. A
+    /// *use* is anything that connects, such as a published port or a health check.
+    ///
+    /// For example, `PORT` changes from 3000 to 4000, but `ports` still has `80:3000`.
     pub(crate) fn mismatches(&self, before: &[PortUse], after: &[PortUse]) -> Vec<PortMismatch> {
+        // A listener with an unknown port might answer any use.
         if self.after.listeners.is_incomplete {
             return Vec::new();
         }
 
         let unanswered = after.iter().filter(|it| self.after.listeners.on(it.port).is_none());
         let mismatches = unanswered.filter_map(|port_use| {
+            // Only report a use that worked before, and for which we know where the program listens instead.
             let old_port = port_use.predecessor(before, after)?.port;
             let matched = self.before.listeners.on(old_port)?;
             let listener = self.after.listeners.on(old_port).or_else(|| self.successor(matched))?;
-            // A passing health check shows where the program listened until a first `PORT` moved it.
+            // If no setting names a port, the listener is a *stand-in* that is inferred from a use, and `can_judge`
+            // limits what that proves. As an exception, a health check shows where the program listened until a first
+            // `PORT` moved it.
             let gets_first_setting = matched.source
                 == ListenerSource::StandIn(UseKind::HealthCheck)
                 && matches!(listener.source, ListenerSource::Setting(_));
@@ -69,12 +76,15 @@ impl PortChange {
         mismatches.collect()
     }
 
-    /// Returns the listener that takes the place of one that is gone. A setting that is only removed has none, because
-    /// the program's default may be the same port.
+    /// Returns the listener that replaces the `lost` one, whose port a change has closed, as `PORT=4000` replaces
+    /// `PORT=3000`.
+    ///
+    /// A setting that is only removed has no successor, because the program's default may be the same port.
     fn successor(&self, lost: &Listener) -> Option<&Listener> {
         let listeners = || self.after.listeners.known.iter();
         let added = || listeners().filter(|it| self.before.listeners.on(it.port).is_none());
-        // A port that was already in use was open before too, although no file that we have read said so.
+        // A new main port replaces the old one, unless it is only inferred from a use (a stand-in). A port that was
+        // already in use isn't new either: it was open, although no file that we have read said so.
         let is_new_main = |listener: &&Listener| {
             lost.is_main
                 && listener.is_main
@@ -82,11 +92,13 @@ impl PortChange {
                 && self.before.uses.iter().all(|it| it.port != listener.port)
         };
 
-        // A configuration file lists all ports, unless another file that we cannot read has replaced it.
+        // A configuration file lists all ports, so the successor must be in one too, preferably with a new port.
         let is_in_file = |it: &&Listener| matches!(it.source, ListenerSource::Config { .. });
         if is_in_file(&lost) {
             return added().chain(listeners()).find(is_in_file);
         }
+        // Prefer the same setting with another value. A health check that moves alone proves nothing, because many
+        // programs answer it on a port of its own.
         let same_source = added().find(|it| it.source == lost.source && it.is_main == lost.is_main);
         same_source
             .filter(|it| !self.is_lone_health_check(it))

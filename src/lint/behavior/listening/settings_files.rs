@@ -63,12 +63,15 @@ fn is_named_by_command(target: &str, service: &Service, program: &Program) -> bo
 
     words.iter().enumerate().any(|(index, word)| {
         let Some((prefix, _)) = word.split_once(target) else {
-            // The data directory is usually the working directory too.
+            // The data directory is usually the working directory too, so a relative `redis.conf` is in this mount.
             let is_config = CONFIG_EXTENSIONS.iter().any(|it| word.ends_with(it));
             return is_data && is_config && !word.starts_with('/');
         };
+        // The text before the path says what the file is for. A previous word with a slash is another path, not an
+        // option.
         let option = words[..index].last().filter(|it| !it.contains('/')).unwrap_or(&"");
         let before = format!("{option} {prefix}").to_ascii_lowercase();
+        // A secret after `--keyFile` or `$(cat` holds a credential and no settings, unless its name says otherwise.
         let is_credential = target.starts_with("/run/secrets/")
             && !target.contains("conf")
             && CREDENTIAL_READERS.iter().any(|it| before.contains(it));

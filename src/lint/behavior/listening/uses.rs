@@ -33,10 +33,12 @@ pub enum UseKind {
 }
 
 impl PortUse {
-    /// Returns the port of a call that `caller` makes, if that is known. `stack` has its configuration files.
+    /// Returns the port to which a call of the service `caller` connects, or `None` if that is unknown. `stack` has the
+    /// caller's configuration files.
     pub(crate) fn of_call(call: &ServiceCall, caller: &Service, stack: &Stack) -> Option<Self> {
         let port = call.port.map(u32::from).or_else(|| {
-            // A call also lacks a port if that is a variable, as in `http://web:$PORT`.
+            // `http://web` means port 80. But `http://web:$PORT` gives a call without a port too, so the scheme's
+            // default only applies if the caller has `web:` nowhere.
             let values = caller.environment.iter().flat_map(|it| &it.value);
             let texts = values.chain(command_line(caller)).map(|it| &it.value);
             let file =
@@ -45,7 +47,7 @@ impl PortUse {
             default_port(&call.scheme)
                 .filter(|_| !texts.chain(file).any(|it| it.contains(&with_port)))
         })?;
-        // The port of a literal address does not depend on the variables around it.
+        // In `postgres://${USER}@db:5432`, point at the host, so that the port doesn't count as coming from a variable.
         let place = match call.span {
             Some(span) if call.is_literal && call.place.is_interpolated() => {
                 ValueLocation { via: call.place.via, ..ValueLocation::at(span) }
@@ -137,6 +139,7 @@ fn of_published_ports(service: &Service) -> impl Iterator<Item = PortUse> {
 /// Returns the container's own ports to which its health check connects.
 fn of_health_check(service: &Service) -> Vec<PortUse> {
     let test = service.healthcheck.iter().flat_map(|it| &it.test);
+    // The check may not run, or an unknown variable may change where it connects.
     if service.disables_healthcheck().may_be(|it| *it) || has_unknown(test.clone()) {
         return Vec::new();
     }
@@ -146,6 +149,7 @@ fn of_health_check(service: &Service) -> Vec<PortUse> {
     let mut uses = Vec::new();
     let mut previous = "";
     for (word, place) in words.filter(|(word, _)| !word.is_empty()) {
+        // A check such as `pg_isready -h db -p 5432` is about the port of another host.
         if matches!(previous, "-h" | "--host") && !OWN_HOSTS.contains(&word) {
             return Vec::new();
         }

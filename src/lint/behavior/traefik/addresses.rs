@@ -125,7 +125,8 @@ pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
     changes
 }
 
-/// Whether a variable or a proxy that only one side has can make two addresses of a service the same.
+/// Whether an address that seems to go away and one that seems to be new may really be the same, so that no route is
+/// lost. `before` and `after` are their routes, which must lead to the same services.
 fn may_be_respelled(before: &[&Route], after: &[&Route]) -> bool {
     fn variables(route: &Route) -> BTreeSet<&str> {
         route.address.split("${").skip(1).filter_map(|it| it.split('}').next()).collect()
@@ -133,11 +134,13 @@ fn may_be_respelled(before: &[&Route], after: &[&Route]) -> bool {
 
     let old = before[0];
     let new = after[0];
-    // The address of a TCP or UDP route has the port of its entry point, which only the proxy knows.
+    // An address such as `tcp://*:5432` has the port of its entry point, which only the proxy's settings give. So an
+    // unchanged router gets another address if its proxy is known on only one side.
     let lacks_port = old.proxy.is_some() != new.proxy.is_some()
         && old.address.contains("://")
         && old.router == new.router
         && old.rule == new.rule;
+    // A variable can hide the whole rule, or a part of the address: `${HOST}/api` may be `example.com/api`.
     let has_unknown_rule = old.has_unknown_rule || new.has_unknown_rule;
     let differs_in_variables =
         || may_be_equal(&old.address, &new.address) && variables(old) != variables(new);
@@ -156,7 +159,7 @@ fn still_answer(before: &[&Route], after: &[&Route]) -> bool {
     after.iter().any(|new| new.ports != [80] && before.iter().any(|old| old.router == new.router))
 }
 
-/// Returns what an address loses that still has routes.
+/// Returns what an address that still has routes loses in a change, such as its login, its IP address filter or TLS.
 fn losses(before: &[&Route], after: &[&Route]) -> Vec<RouteChange> {
     // One router is enough to serve an address or to give it TLS, and one is enough to get around a guard.
     let best = |read: fn(&&Route) -> Presence| [before, after].map(|it| it.iter().map(read).max());
@@ -169,6 +172,7 @@ fn losses(before: &[&Route], after: &[&Route]) -> Vec<RouteChange> {
 
     let mut losses = Vec::new();
     for (event, [had, has]) in compared {
+        // `Presence` is ordered `No`, `Maybe`, `Yes`.
         if has < had {
             let certain = ![had, has].contains(&Some(Presence::Maybe));
             losses
@@ -202,14 +206,17 @@ fn weakest_guards(
     [before, after].map(|routes| routes.iter().copied().map(guard).min())
 }
 
-/// Adds the `further` routes that open a whole host of a service, although each of its routes had a login `before`.
+/// Reports a lost login if a new route exposes a service without one, although all its routes `before` the change had
+/// one. `further` are the routes that are new, or that lead to another service.
 fn add_bypassed_logins<'a>(
     before: &[Route],
     further: impl Iterator<Item = &'a Route>,
     changes: &mut Vec<RouteChange>,
 ) {
+    // The weakest login among the old routes of each service. A redirection to HTTPS never reaches the service.
     let mut logins: BTreeMap<&str, Presence> = BTreeMap::new();
     for route in before.iter().filter(|it| !it.is_redirection) {
+        // Don't assume a login just because a variable stands for one of the middlewares.
         let is_known = route.login == Presence::Yes || route.unknown_middlewares.is_empty();
         let login = if is_known { route.login } else { Presence::No };
         logins.entry(&route.target).and_modify(|it| *it = login.min(*it)).or_insert(login);
@@ -217,6 +224,7 @@ fn add_bypassed_logins<'a>(
 
     let reported = changes.iter().filter(|it| it.change == RouteEvent::LosesLogin);
     let mut reported: BTreeSet<_> = reported.map(|it| it.address.clone()).collect();
+    // A route for only some requests, such as `/health`, may be open on purpose.
     for route in further.filter(|it| it.login == Presence::No && serves_whole_host(it)) {
         let had = logins.get(route.target.as_str()).copied().unwrap_or(Presence::No);
         if had > Presence::No && reported.insert(route.address.clone()) {

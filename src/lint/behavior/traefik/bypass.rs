@@ -25,7 +25,8 @@ const LOGINS: [&str; 9] = [
 /// The names, without separators, that mark an unread middleware as an IP address filter.
 const FILTERS: [&str; 4] = ["allowlist", "ipallowlist", "ipwhitelist", "whitelist"];
 
-/// Returns the fault of a `guarded` router if the one among the `others` that gets its requests has no protection.
+/// Returns a fault if the login or IP address filter of the router `guarded` has no effect, because one of the `others`
+/// has a higher priority, and passes the same requests to the same server without protection.
 pub(super) fn check<'a>(
     guarded: &Router<'a>,
     others: impl Iterator<Item = &'a Router<'a>>,
@@ -37,18 +38,24 @@ pub(super) fn check<'a>(
         return None;
     }
     let route = first_route(guarded, view)?;
+    // A middleware whose definition wasn't found counts if its name leaves no doubt, as `basic-auth` does.
     let has_login = route.login == Presence::Yes || names_middleware(guarded, &LOGINS, view);
     let has_filter = route.filter == Presence::Yes || names_middleware(guarded, &FILTERS, view);
+    // There must be a protection to bypass. A `ClientIP` in the rule only selects requests, and turns none away.
     if !has_login && (!has_filter || route.requests.has_client_filter) {
         return None;
     }
     let protection = if has_login { "login" } else { "IP address filter" };
 
+    // Routers only compete on the same entry point, and if both or neither use TLS.
     higher.retain(|it| shares_entry_point(it, guarded, view));
     let rivals = higher.into_iter().filter_map(|it| Some((it, first_route(it, view)?)));
     let rivals = rivals.filter(|(_, it)| (it.tls == Presence::Yes) == (route.tls == Presence::Yes));
-    let (winner, taken) = rivals.max_by_key(|(it, _)| it.rank())?;
-    if !is_open(&taken) || has_unread_middleware(winner, view) || !has_same_server(winner, guarded)
+    let (winner, winning_route) = rivals.max_by_key(|(it, _)| it.rank())?;
+    // A middleware that we can't read may protect the winner, and another server may need no protection.
+    if !is_open(&winning_route)
+        || has_unread_middleware(winner, view)
+        || !has_same_server(winner, guarded)
     {
         return None;
     }
@@ -63,6 +70,7 @@ pub(super) fn check<'a>(
     let mut fault =
         TraefikFault::new(FaultTopic::Conflict, effect, guarded.definition.object.at(), message)
             .help(format!("give {name} a `priority` above {}", winner.rank()));
+    // A finding can only point at a router of the checked stack, for which `stack` is `None`.
     if winner.entry.stack.is_none() {
         fault.related =
             Some((winner.definition.object.at().place.span, "the open router".to_owned()));

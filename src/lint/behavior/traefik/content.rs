@@ -120,7 +120,8 @@ impl<'a> ContainerFiles<'a> {
         Reader { source, input, is_rendered }.decode(&bytes)
     }
 
-    /// Lists the files of routes at any depth below a directory of the container.
+    /// Lists Traefik's dynamic configuration files at any depth below a directory of its container. The listing is
+    /// *open* if there may be more, as when a variable hides the target of a mount.
     pub(super) fn list(&self, directory: &str) -> Listing {
         let mut listing = Listing { paths: BTreeSet::new(), is_open: self.has_unknown_target };
 
@@ -138,8 +139,8 @@ impl<'a> ContainerFiles<'a> {
         listing
     }
 
-    /// Adds the files of routes at any depth below the directories `tops`. Marks the listing as open if there may be
-    /// more.
+    /// Adds Traefik's dynamic configuration files at any depth below the container's directories `tops`, by looking at
+    /// their sources in the repository. Sets `listing.is_open` if there may be files that we don't see.
     fn add_files_below(&self, tops: &BTreeSet<String>, listing: &mut Listing) {
         let mut pending = tops.clone();
         for _ in 0..MAX_DIRECTORIES {
@@ -148,7 +149,8 @@ impl<'a> ContainerFiles<'a> {
             let source = mount.source_of(&directory);
             let names = source.map_or_default(|it| self.disk.file_names(Path::new(&it)));
 
-            // Something else must fill a mount that has no routes.
+            // If the repository has no such file or subdirectory for a mount, something else must fill it, such as the
+            // deploy.
             let may_have_routes = names.iter().any(|it| has_known_ending(it) || it.ends_with('/'));
             listing.is_open |= tops.contains(&directory) && !may_have_routes;
 
@@ -161,6 +163,7 @@ impl<'a> ContainerFiles<'a> {
             }
         }
 
+        // Directories are left over if the search has reached its limit.
         listing.is_open |= !pending.is_empty();
     }
 }

@@ -44,7 +44,10 @@ pub(super) struct Decoder {
     pub is_open: bool,
 }
 
-/// Gives each node its key, and removes the sections that are off and the keys that Traefik ignores.
+/// Checks a `tree` of Traefik's options, labels or routes against the table of valid keys for this `version`. The
+/// result has the faults.
+///
+/// Also links each node to its row in that table, and removes what has no effect, such as the section of `--api=false`.
 pub(super) fn decode(
     tree: &mut TraefikNode,
     input: TraefikTreeKind,
@@ -125,23 +128,31 @@ impl Decoder {
             }
     }
 
+    /// Checks the children of `node` against the keys that Traefik allows below `key`, and records a fault for each
+    /// that it doesn't. Removes the children that have no effect or can't be judged.
     fn children(&mut self, node: &mut TraefikNode, key: &'static TraefikKey) {
-        let is_named = key.names == ["*"];
+        // `*` means that the user names the children, as below `routers`.
+        let has_user_chosen_names = key.names == ["*"];
         node.children.retain_mut(|child| {
             // Traefik drops a key without a value before it decodes a file.
             if child.value == TraefikValue::Null {
                 return false;
             }
-            if has_unknown_part(&child.name) && (!is_named || child.children.is_empty()) {
+            // A name with a variable could become any key, so `is_open` records that anything may be set. Only a name
+            // such as that of `routers.${NAME}.rule` is harmless, because the keys below it can still be checked.
+            if has_unknown_part(&child.name)
+                && (!has_user_chosen_names || child.children.is_empty())
+            {
                 self.is_open = true;
                 return false;
             }
 
             match key.child(&child.name).filter(|it| self.has(it) && !child.name.is_empty()) {
-                Some(own) if !own.is_missing_in(self.version) => {
-                    return self.decode_node(child, own);
+                Some(child_key) if !child_key.is_missing_in(self.version) => {
+                    return self.decode_node(child, child_key);
                 }
-                Some(own) => self.faults.push(self.other_release_fault(child, own)),
+                Some(child_key) => self.faults.push(self.other_release_fault(child, child_key)),
+                // The section has more keys than our table lists.
                 None if key.is_open => {}
                 None => self.faults.push(self.unknown_key_fault(child, key)),
             }
@@ -186,13 +197,19 @@ impl Decoder {
         true
     }
 
+    /// Checks a `node` whose `key` takes a list of sections, as in `tls.domains[0].main=example.com`, and then each of
+    /// its items.
     fn items(&mut self, node: &mut TraefikNode, key: &'static TraefikKey) {
         let is_item = |it: &TraefikNode| it.name.starts_with('[');
-        if !node.children.iter().all(is_item) || (!node.is_unknown() && !node.items().is_empty()) {
+        // The two mistakes are a key without an index, `domains.main=…`, and a plain value, `domains=example.com`.
+        let lacks_index = !node.children.iter().all(is_item);
+        let has_plain_value = !node.is_unknown() && !node.items().is_empty();
+        if lacks_index || has_plain_value {
             let message =
                 format!("Traefik needs a list of sections for {}", backticked(&node.name));
             let name = &node.name;
             let first = key.names.first().unwrap_or(&"");
+            // A file has real lists, while a label or a flag needs an index.
             let help = match node.name_at.file() {
                 Some(_) => format!("make each item a section with a key such as `{first}`"),
                 None => format!("write `{name}[0].{first}`"),

@@ -13,6 +13,7 @@ const STICKY: &[&str] = &["client_ip_hash", "cookie", "header", "ip_hash", "quer
 /// The most arguments of one snippet that are followed.
 const MAX_ARGUMENTS: usize = 16;
 
+/// Returns the addresses to which a Caddyfile forwards requests, such as `web:80` in `reverse_proxy web:80`.
 pub(super) fn read(content: &str) -> ConfigReading<'_> {
     let mut reader = Reader::default();
     let directives = directives(content, ConfigSyntax::Caddy, &mut reader.reading);
@@ -42,12 +43,16 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    /// Reads a directive within these `blocks`, of which the outermost comes first.
+    /// Records the upstreams in one directive of a Caddyfile, and whether they are *sticky*, which means that a client
+    /// gets the same one each time. `blocks` has the opening words of each enclosing block, the outermost first.
     fn directive(&mut self, words: &[&'a str], blocks: &[&[&'a str]]) {
+        // A top-level block such as `(proxy) { … }` defines a snippet, which `import proxy` inserts.
         let snippet = blocks.first().and_then(|it| it.first()?.strip_circumfix('(', ')'));
 
         match words {
             [name @ ("forward_auth" | "php_fastcgi" | "reverse_proxy"), addresses @ ..] => {
+                // Remember where the upstreams of this proxy start, because an `lb_policy` in its block applies to
+                // them.
                 self.start = self.reading.upstreams.len();
                 self.is_sticky = false;
                 self.add_upstreams(name, addresses, snippet);
@@ -58,6 +63,7 @@ impl<'a> Reader<'a> {
                 self.is_sticky = true;
                 self.reading.make_sticky(self.start);
             }
+            // `dynamic a tasks.web` finds the upstreams by DNS. The name can also be in its block, after `name`.
             ["dynamic", "a", name, ..] => self.reading.add("dynamic", name),
             ["name", name] if matches!(blocks.last(), Some(["dynamic", "a"])) => {
                 self.reading.add("dynamic", name);
@@ -66,7 +72,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Adds the addresses among the `words` of a directive. An argument of its `snippet` waits for the import.
+    /// Adds the addresses among the `words` of a directive such as `reverse_proxy`. `snippet` is the name of the
+    /// snippet that has the directive, if any.
     fn add_upstreams(&mut self, directive: &'a str, words: &[&'a str], snippet: Option<&'a str>) {
         let first = self.reading.upstreams.len();
         for word in words {
@@ -76,12 +83,15 @@ impl<'a> Reader<'a> {
                 continue;
             }
             if let Some((snippet, index)) = snippet.zip(argument(word)) {
+                // The word is a parameter such as `{args[0]}`, so the address is only known where the snippet is
+                // imported.
                 self.snippets.entry(snippet).or_default().push((directive, index));
             } else {
                 self.reading.add(directive, word);
             }
         }
 
+        // An earlier `lb_policy` in the same block applies to these upstreams too.
         if self.is_sticky {
             self.reading.make_sticky(first);
         }

@@ -102,7 +102,8 @@ pub fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(MountedConfig, &
     files.filter_map(|it| contents.get(&it.path).map(|content| (it, content.as_str()))).collect()
 }
 
-/// Reads the configuration files of a stack. `targets` are the paths in containers that options name.
+/// Reads the files such as `nginx.conf` that the services of a stack mount from the repository. `targets` are further
+/// paths in containers to look at, such as the files that Traefik's options name.
 ///
 /// A file that the repository lacks is left out, and one that several services use is read once.
 pub fn texts(stack: &Stack, targets: Vec<String>, disk: &dyn Files) -> ConfigTexts {
@@ -121,6 +122,7 @@ pub fn texts(stack: &Stack, targets: Vec<String>, disk: &dyn Files) -> ConfigTex
                 texts.unread.push(path);
                 continue;
             };
+            // Remember a byte order mark, for the rule that reports one in a file of nginx.
             if !source::utf8_mark(&bytes).is_empty() {
                 texts.marked.push(path.clone());
             }

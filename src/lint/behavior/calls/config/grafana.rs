@@ -14,10 +14,11 @@ pub(super) fn data_source_directory(service: &Service) -> String {
     format!("{}/datasources", moved.unwrap_or("/etc/grafana/provisioning"))
 }
 
-/// Reads the URLs of the data sources in one file.
+/// Returns the URLs of the data sources in one of Grafana's provisioning files.
 pub(super) fn read(content: &str) -> ConfigReading<'_> {
     let yaml::Document { root, errors, .. } = yaml::parse(SourceId::default(), content);
     let mut reading = ConfigReading::default();
+    // After a syntax error, the rest of the file may have addresses that we miss.
     if let Some(error) = errors.first() {
         reading.given_up.push(content.get(error.span.start()..).unwrap_or(content));
     }

@@ -101,21 +101,23 @@ impl<'a> ConfigReading<'a> {
     }
 }
 
-/// Reads the configuration files of a service.
+/// Returns each configuration file of a service, with its text and the addresses that it names.
 fn readings<'s>(
     service: &Service,
     stack: &'s Stack,
 ) -> Vec<(MountedConfig, &'s str, ConfigReading<'s>)> {
     let files = mounted(service, stack);
+    // In `proxy_pass http://backend`, `backend` is no host if any of nginx's files has an `upstream` block of that
+    // name.
     let of_nginx = files.iter().filter(|(file, _)| file.program == ConfiguredProgram::Nginx);
-    let groups = of_nginx.flat_map(|(_, content)| nginx::groups(content)).collect();
+    let upstream_names = of_nginx.flat_map(|(_, content)| nginx::groups(content)).collect();
 
     let read = |(file, content): (MountedConfig, &'s str)| {
         let reading = match file.program {
             ConfiguredProgram::Caddy => caddy::read(content),
             ConfiguredProgram::Grafana => grafana::read(content),
             ConfiguredProgram::HaProxy => haproxy::read(content),
-            ConfiguredProgram::Nginx => nginx::read(content, &groups),
+            ConfiguredProgram::Nginx => nginx::read(content, &upstream_names),
             ConfiguredProgram::Prometheus => prometheus::read(content),
             ConfiguredProgram::Traefik => traefik::read(content, file.is_toml),
         };

@@ -10,6 +10,7 @@ use crate::behavior::calls::config::ConfigReading;
 pub(super) fn read(content: &str) -> ConfigReading<'_> {
     let yaml::Document { root, errors, .. } = yaml::parse(SourceId::default(), content);
     let mut reading = ConfigReading::default();
+    // After a syntax error, the rest of the file may have addresses that we miss.
     if let Some(error) = errors.first() {
         reading.given_up.push(content.get(error.span.start()..).unwrap_or(content));
     }
@@ -30,12 +31,13 @@ pub(super) fn read(content: &str) -> ConfigReading<'_> {
     reading
 }
 
-/// Adds the addresses that a job scrapes.
+/// Adds the addresses to which Prometheus connects for one job of its `scrape_configs`.
 fn add_job<'a>(reading: &mut ConfigReading<'a>, content: &'a str, job: &Node) {
-    // If a rule replaces the address, Prometheus asks an exporter about each target.
+    // If a relabeling rule sets `__address__`, Prometheus connects there instead of to the targets, usually to ask an
+    // exporter about them.
     let sets_address = |rule: &&Node| text(rule, "target_label") == Some("__address__");
     if let Some(rule) = items(job, "relabel_configs").iter().find(sets_address) {
-        // A replacement with a group of the pattern is made from the target.
+        // A replacement such as `$1:9100` is built from each target, and so is no fixed address.
         if let Some(address) = rule.get("replacement")
             && address.as_text().is_some_and(|it| !it.contains('$'))
         {
@@ -44,7 +46,8 @@ fn add_job<'a>(reading: &mut ConfigReading<'a>, content: &'a str, job: &Node) {
         return;
     }
 
-    // The replicas of a Prometheus have the same series.
+    // A scrape must reach each task of a service. With `/federate`, the target is another Prometheus, whose replicas
+    // have the same series, so any task will do.
     let is_federation = text(job, "metrics_path") == Some("/federate");
     let balancing = if is_federation { Balancing::Any } else { Balancing::Scrape };
     for (key, target) in targets(job) {

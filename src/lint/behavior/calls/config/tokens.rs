@@ -114,7 +114,8 @@ fn quoted_word(text: &str, quote: u8) -> Option<(&str, usize)> {
     Some((&text[1..end], end + 1))
 }
 
-/// Returns the length of the word without quotes at the start of `bytes`.
+/// Returns the length of the unquoted word at the start of `bytes`, in a proxy's configuration. It ends at whitespace,
+/// or at a character with a meaning of its own, such as nginx's `;`.
 fn unquoted_length(bytes: &[u8], syntax: ConfigSyntax) -> usize {
     let mut at = 0;
     while let Some(&byte) = bytes.get(at).filter(|it| !it.is_ascii_whitespace()) {
@@ -123,6 +124,7 @@ fn unquoted_length(bytes: &[u8], syntax: ConfigSyntax) -> usize {
             (ConfigSyntax::Nginx, b'{') if at > 0 && bytes[at - 1] == b'$' => {}
             (ConfigSyntax::Nginx, b';' | b'{') | (ConfigSyntax::HaProxy, b'#') => break,
             (ConfigSyntax::Nginx | ConfigSyntax::HaProxy, b'\\') => {
+                // Skip an escaped character, such as `\;`, so that it doesn't end the word.
                 at += usize::from(bytes.get(at + 1).is_some_and(u8::is_ascii_punctuation));
             }
             _ => {}

@@ -33,6 +33,7 @@ pub fn config_files<'a>(service: &Service, stack: &'a Stack) -> Vec<ProxyConfigF
         !matches!(file.program, ConfiguredProgram::Grafana | ConfiguredProgram::Prometheus)
     });
     let name = |path: &str| {
+        // Borrow the stack's copy of the path, because the result outlives `file`.
         let path =
             stack.context.config_texts.contents.get_key_value(path).map_or("", |(key, _)| key);
         path.rsplit(['/', '\\']).next().unwrap_or(path)

@@ -57,10 +57,11 @@ struct Reader<'a> {
     breaks: Vec<usize>,
 }
 
-/// Parses the content of a file.
+/// Parses one of Traefik's YAML or TOML files into a tree. Also records where it has mistakes for which Traefik would
+/// refuse it, such as a repeated key or a date without quotes.
 pub(crate) fn parse(content: &str, source: TraefikFileSource) -> ParsedTraefikFile {
-    let sign = if content.contains('\n') { b'\n' } else { b'\r' };
-    let breaks = memchr::memchr_iter(sign, content.as_bytes()).collect();
+    let line_break = if content.contains('\n') { b'\n' } else { b'\r' };
+    let breaks = memchr::memchr_iter(line_break, content.as_bytes()).collect();
     let reader = Reader { content, source, path: source.path.into(), breaks };
     let text = if source.is_template { without_actions(content) } else { content.into() };
     if source.is_toml {
@@ -75,6 +76,8 @@ pub(crate) fn parse(content: &str, source: TraefikFileSource) -> ParsedTraefikFi
     ParsedTraefikFile {
         tree: reader.yaml(&document.root, 0),
         error: error.map(|it| it.span.start()),
+        // Go's YAML parser, which Traefik uses too, starts its errors with `yaml:`. Any other error is taken for a
+        // limit of our parser.
         is_beyond_limits: error.is_some_and(|it| !it.docker.starts_with("yaml:")),
         duplicate: document.duplicates.first().map(|it| (it.key.clone(), it.again.start())),
         empty_item: find(empty_item),
@@ -231,6 +234,8 @@ impl Reader<'_> {
         }
     }
 
+    /// Converts a YAML value at this `depth` into the tree that all forms of Traefik's settings share, in which scalars
+    /// are text. Floats, dates and anything deeper than `MAX_DEPTH` count as unknown.
     fn yaml(&self, source: &yaml::Node, depth: usize) -> TraefikNode {
         let range = source.span().range();
         let mut node =
@@ -254,6 +259,8 @@ impl Reader<'_> {
         node
     }
 
+    /// Converts the TOML value at the byte `range` into the tree that all forms of Traefik's settings share, in which
+    /// scalars are text. Floats, dates and anything deeper than `MAX_DEPTH` count as unknown.
     fn toml(&self, source: &DeValue, range: Range<usize>, depth: usize) -> TraefikNode {
         let mut node = TraefikNode::default();
         match source {
@@ -268,6 +275,7 @@ impl Reader<'_> {
                 set_items(&mut node, items.collect());
             }
             DeValue::Boolean(it) => node.value = TraefikValue::Text(it.to_string()),
+            // The digits of a number such as `0x50` aren't its decimal value.
             DeValue::Integer(it) if it.radix() == 10 => node.value = TraefikValue::of(it.as_str()),
             DeValue::String(it) => node.value = TraefikValue::of(self.known(it, &range)),
             _ => node.value = TraefikValue::of(UNKNOWN),
@@ -276,8 +284,10 @@ impl Reader<'_> {
     }
 }
 
-/// Makes a node a list of texts, or else of sections.
+/// Stores the `items` of a list in its `node`. Scalars, as in `entryPoints: [web, websecure]`, become its value. If an
+/// item is a section with keys, all become children named `[0]`, `[1]` and so on, as in Traefik's labels.
 fn set_items(node: &mut TraefikNode, items: Vec<TraefikNode>) {
+    // A section has the value `None`, and an empty item has `Null`.
     if items.iter().all(|it| it.value != TraefikValue::None) {
         let texts = items.iter().filter(|it| it.value != TraefikValue::Null);
         node.item_lines =

@@ -10,11 +10,13 @@ use crate::behavior::calls::config::ConfigReading;
 use crate::behavior::calls::config::traefik::file::{ParsedTraefikFile, TraefikFileSource, parse};
 use crate::behavior::calls::config::traefik::tree::{TraefikNode, TraefikValue};
 
-/// Reads a file in TOML, or else in YAML.
+/// Returns the addresses to which one of Traefik's files makes it connect: the Docker API, authentication servers, and
+/// the servers of its services. The file is YAML unless `is_toml` is set.
 pub(super) fn read(content: &str, is_toml: bool) -> ConfigReading<'_> {
     let mut reading = ConfigReading::default();
     let source = TraefikFileSource { is_toml, is_template: true, ..TraefikFileSource::default() };
     let ParsedTraefikFile { tree, error, .. } = parse(content, source);
+    // After a syntax error, the rest of the file may have addresses that we miss.
     reading.given_up.extend(error.map(|at| content.get(at..).unwrap_or(content)));
 
     for setting in ["providers.docker.endpoint", "providers.swarm.endpoint"] {
@@ -27,20 +29,23 @@ pub(super) fn read(content: &str, is_toml: bool) -> ConfigReading<'_> {
             reading.add("address", address);
         }
     }
+    // The top-level keys with `services` are `http`, `tcp` and `udp`.
     for service in tree.children.iter().flat_map(|it| it.below("services")) {
         read_service(service, content, &mut reading);
     }
     reading
 }
 
-/// Adds the servers of a service.
+/// Adds the addresses of the servers of a Traefik service, such as `url: http://web:80` under `loadBalancer.servers`.
 fn read_service<'a>(service: &TraefikNode, content: &'a str, reading: &mut ConfigReading<'a>) {
     let start = reading.upstreams.len();
     let servers = service.get("loadbalancer.servers");
+    // The items of a list are named `[0]`, `[1]` and so on.
     let items = servers.iter().flat_map(|it| &it.children).filter(|it| it.name.starts_with('['));
 
+    // An address is also taken if it is written directly under `servers`, or under the service.
     for node in items.chain(servers).chain([service]) {
-        // Traefik expects a table here.
+        // Traefik expects keys here. A plain value may hide an address, so record it as not understood.
         if !matches!(node.value, TraefikValue::None | TraefikValue::Null) {
             reading.given_up.extend(written(Some(node), content));
         }

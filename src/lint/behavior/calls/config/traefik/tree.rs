@@ -149,12 +149,14 @@ pub struct TraefikNode {
 }
 
 impl TraefikNode {
-    /// Returns the node at a path with dots, and adds it if it is missing.
+    /// Returns the node at a path such as `http.routers.web.rule`, and adds the nodes that are missing. `at` is where
+    /// the path is written.
     pub fn insert(&mut self, path: &str, at: &TraefikLocation) -> &mut Self {
         let mut node = self;
         let mut offset = 0;
         for word in path.splitn(MAX_DEPTH, '.') {
             let mut at = at.clone();
+            // In a label, each node points at its own word, so that a finding can underline just that.
             if let TraefikOrigin::Label(start) = &mut at.origin {
                 *start += offset;
             }
@@ -171,6 +173,8 @@ impl TraefikNode {
         node
     }
 
+    /// Returns the child with this `name` in any letter case, and adds it if it is missing. `name_at` is where the name
+    /// is written.
     fn entry(&mut self, name: &str, name_at: TraefikLocation) -> &mut Self {
         let known = self.children.iter().rposition(|it| it.is(name));
         let index = known.unwrap_or_else(|| {
@@ -189,7 +193,7 @@ impl TraefikNode {
         });
 
         let child = &mut self.children[index];
-        // Traefik sorts the keys, and keeps the first spelling.
+        // Of two spellings such as `Web` and `web`, Traefik keeps the one that sorts first.
         if name < child.name.as_str() {
             name.clone_into(&mut child.name);
         }
