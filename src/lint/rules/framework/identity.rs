@@ -132,8 +132,10 @@ impl FindingIdentity {
         }
     }
 
-    /// Returns what a report may say of it, or `None` if that is nothing. The report masks its text if it
-    /// `is_masked`.
+    /// Returns the hashes that a JSON report, and so a baseline, stores to recognize the finding later.
+    ///
+    /// A short secret could be guessed from its hash, so hashes that may come from one are left out. The result is
+    /// `None` if that applies to all of them. `is_masked` says that the report hides the text at the finding's span.
     pub fn saved(&self, is_masked: bool) -> Option<SavedSubject> {
         let hex = |it: u64| format!("{it:016x}");
         let subject = SavedSubject {
@@ -148,6 +150,7 @@ impl FindingIdentity {
                 content: self.content.map(hex),
                 ..subject
             }),
+            // The value may be secret, but the key that it belongs to is not.
             IdentityPrivacy::None | IdentityPrivacy::Value => Some(subject),
             IdentityPrivacy::All => None,
         }

@@ -31,16 +31,20 @@ impl InvisibleCharacter {
         all.find_map(|(at, character)| {
             let before = line[..at].trim();
             let after = line[at..].trim();
+            // Next to punctuation or at the end of the line, a special space stands where the syntax expects a normal
+            // one, as after the colon in `image: nginx`.
             let separates = before.ends_with([':', '-', ',', '='])
                 || after.is_empty()
                 || after.starts_with([':', '=', '#']);
 
             let start = range.start + at;
-            let is_there = (place.start()..=place.end()).contains(&start);
+            let is_in_place = (place.start()..=place.end()).contains(&start);
             let span = Span::new(place.source, start, start + character.len_utf8());
+            // A byte order mark at the start of the file is valid.
             let is_byte_order_mark = (start, character) == (0, '\u{feff}');
+            let is_in_indentation = before.is_empty();
             let explains =
-                before.is_empty() || (is_there && (separates || has_no_width(character)));
+                is_in_indentation || (is_in_place && (separates || has_no_width(character)));
             (explains && !is_byte_order_mark).then_some(Self { span, character })
         })
     }

@@ -60,7 +60,10 @@ impl<'a> Texts<'a> {
 }
 
 impl<'a> SpanPaths<'a> {
-    /// Takes a stack that was loaded from these sources, and all spans that will be located.
+    /// Prepares to look up the keys that lead to each of `spans`, such as `environment` and `DB_HOST`, in a `stack`
+    /// that was loaded from `sources`.
+    ///
+    /// `spans` must have every span that will be looked up, because the rest of each file is not indexed.
     pub(crate) fn new(
         stack: &'a Stack,
         sources: &'a Sources,
@@ -68,6 +71,8 @@ impl<'a> SpanPaths<'a> {
     ) -> Self {
         let mut wanted: Vec<_> = spans.map(Span::start).collect();
         wanted.sort_unstable();
+        // Paths are saved as hashes, so they must leave out the secrets in the files. Both lists are sorted for binary
+        // searches.
         let mut secrets: Vec<_> = stack.exposures.iter().map(|it| it.span).collect();
         secrets.sort_unstable();
         Self {
@@ -135,8 +140,11 @@ impl<'a> SpanPaths<'a> {
         )
     }
 
-    /// Returns the part of a stack file around a span. Within `service`, its path starts at the service and leads
-    /// through aliases, so that it stays the same if a value moves to an anchor.
+    /// Returns the smallest key or value of a stack file that contains `span`, with the hash of the keys that lead to
+    /// it.
+    ///
+    /// If the span is in `service`, that path starts at the service and leads through aliases, so that it stays the
+    /// same if a value moves to an anchor. Otherwise, it starts at the root of the file.
     fn part(&mut self, file: &'a File, span: Span, service: Option<&str>) -> Option<Part<'a>> {
         let root = &file.document.root;
         let texts = &self.texts;
@@ -147,6 +155,7 @@ impl<'a> SpanPaths<'a> {
             entries.map(|it| (it.key.text.as_str(), (it.key.span, &it.node))).collect()
         });
 
+        // An outline is the index of all keys and values below a node. Each one is built on first use.
         if let Some((name, (key, node))) = service.and_then(|it| services.get_key_value(it)) {
             let outline = self.outlines.entry((span.source, Some(name)));
             let part = outline
@@ -227,18 +236,23 @@ impl<'a> Ways<'a> {
         self.0.len() - 1
     }
 
-    /// Returns the hash of the path of the way with this index.
+    /// Returns the hash of a path of keys and list items, such as `environment` and `DB_HOST`, and caches it.
+    ///
+    /// Each entry of `self` is the last step of a path, with the index of the step `before` it. `way` is the index of
+    /// such an entry, or `None` for the empty path, whose hash is 0.
     fn path(&mut self, mut way: Option<usize>, texts: &Texts<'a>) -> u64 {
-        let mut open = Vec::new();
+        // Go up to the nearest step whose hash is cached, and then hash the steps below it.
+        let mut unhashed = Vec::new();
         while let Some(at) = way.filter(|it| self.0[*it].path.is_none()) {
-            open.push(at);
+            unhashed.push(at);
             way = self.0[at].before;
         }
 
         let known = way.and_then(|it| self.0[it].path).unwrap_or(0);
-        open.into_iter().rev().fold(known, |path, at| {
+        unhashed.into_iter().rev().fold(known, |path, at| {
             let path = match self.0[at].step {
                 Step::Key(name, span) => texts.step(path, name, span),
+                // An item without a name, such as a word of a command, shares the path of its list.
                 Step::Item(item, kind) => item_name(item, kind, texts)
                     .map_or(path, |it| texts.step(path, &it, item.span())),
             };
@@ -392,10 +406,13 @@ fn scalar(node: &Node) -> Option<Cow<'_, str>> {
     }
 }
 
-/// Returns the name of an item of a list. It is the key that the item would have in a mapping, so that both ways to
-/// write it agree. The words of a command have no names.
+/// Returns the name that identifies an item of a list, so that a finding about it survives a reordering of the list.
+///
+/// The name is the same for each way to write the item: `MODE=debug` is named like the key `MODE` of a mapping, and a
+/// port or a mount by its target in the short and the long form. The words of a command have no names.
 fn item_name<'a>(item: &'a Node, kind: Kind, texts: &Texts<'a>) -> Option<Cow<'a, str>> {
-    // The value of a variable can be secret, and differs between machines.
+    // Use the text with its `${VARIABLE}`, because the value can be secret, and differs between machines. The result is
+    // `None` for a mapping, which is the long form of an item.
     let written = |node: &'a Node| {
         let source = || texts.at(node.span()).trim_matches(['"', '\'']);
         if node.place.is_interpolated() { Some(source()) } else { node.as_text() }
@@ -404,14 +421,19 @@ fn item_name<'a>(item: &'a Node, kind: Kind, texts: &Texts<'a>) -> Option<Cow<'a
 
     let name = match (kind, written(item)) {
         (Kind::Command, _) => None,
+        // `80` in `8080:80/tcp`.
         (Kind::Port, Some(port)) => port.rsplit(':').next()?.split('/').next(),
         (Kind::Port, None) => {
+            // The item is the long form, or a bare number.
             let target = item.get("target").unwrap_or(item);
             return written(target).map(Cow::Borrowed).or_else(|| scalar(target));
         }
+        // `/data` in `files:/data:ro`, or all of an anonymous volume.
         (Kind::Mount, Some(mount)) => mount.split(':').skip(1).find(is_path).or(Some(mount)),
+        // `MODE` in `MODE=debug`, or `node.role` in `node.role != manager`.
         (_, Some(text)) => text.split(['=', '!']).next().map(str::trim),
         (Kind::Mount, None) => written(item.get("target")?),
+        // The long form of a config or a secret.
         (_, None) => written(item.get("source")?),
     };
     name.map(Cow::Borrowed)

@@ -95,7 +95,7 @@ fn parse_directive(
 ) -> Directive {
     let verb_end = text.find('[').unwrap_or(text.len());
     let verb = text[..verb_end].trim();
-    let (names, has_closing_bracket) = names(id, text, verb_end, text_start);
+    let (names, has_closing_bracket) = parse_names(id, text, verb_end, text_start);
     let line = layout.source.line_of(comment.span.start());
     let whole_file = verb == "ignore-file";
 
@@ -124,14 +124,23 @@ fn parse_directive(
     Directive { span: comment.span, lines, names, reason, malformed }
 }
 
-/// Returns the names between the brackets, and whether there is a closing bracket.
-fn names(id: SourceId, text: &str, open: usize, at: usize) -> (Vec<Name>, bool) {
-    let Some(inside) = text.get(open + 1..) else { return (Vec::new(), false) };
+/// Returns the rule names in an ignore comment such as `ignore[one, other] reason`, and whether it has the closing
+/// bracket.
+///
+/// `open_bracket` is the offset of `[` in `text`, or the length of `text` if it has none. `text_start` is the offset of
+/// `text` in the file `id`.
+fn parse_names(
+    id: SourceId,
+    text: &str,
+    open_bracket: usize,
+    text_start: usize,
+) -> (Vec<Name>, bool) {
+    let Some(inside) = text.get(open_bracket + 1..) else { return (Vec::new(), false) };
     let end = inside.find(']');
     let inside = &inside[..end.unwrap_or(inside.len())];
 
     let mut names = Vec::new();
-    let mut start = at + open + 1;
+    let mut start = text_start + open_bracket + 1;
     for part in inside.split(',') {
         let name = part.trim();
         let from = start + (part.len() - part.trim_start().len());
@@ -207,7 +216,8 @@ impl<'a> Layout<'a> {
     }
 }
 
-/// Removes and returns the findings that the directives silence, and marks the rule names that were used.
+/// Removes and returns the findings that ignore comments (`directives`) silence, and marks the rule names in those
+/// comments as used.
 pub fn silence(
     directives: &mut [Directive],
     line_of: impl Fn(Span) -> usize,
@@ -217,6 +227,8 @@ pub fn silence(
         split(directives, line_of, std::mem::take(findings), |it| (it.rule, it.span));
     *findings = kept;
 
+    // A rule lists only a limited number of findings, and just counts the rest (`unlisted`). Those are combined into
+    // one summary for each rule and file.
     let (counted, listed): (Vec<_>, Vec<_>) =
         taken.into_iter().partition(|(finding, _)| finding.unlisted.is_some());
     let counted = counted.into_iter().map(|(finding, reason)| (finding.as_unlisted(), reason));
@@ -299,18 +311,23 @@ struct Sweep {
 }
 
 impl Sweep {
-    /// Returns the explanation of the directive that silences `line`, if there is one.
+    /// Returns the span of the explanation in the ignore comment that silences this cursor's rule on `line`, if there
+    /// is one. Marks the rule's name as used in each comment that covers the line.
+    ///
+    /// Lines must be passed in ascending order, because each comment is visited only once. `passed` counts the visited
+    /// ones, and `silent_until` is the first line that none of them reaches.
     fn reason(&mut self, line: usize, directives: &mut [Directive]) -> Option<Span> {
-        while let Some((lines, at, name)) = self.directives.get(self.passed)
+        while let Some((lines, directive, name)) = self.directives.get(self.passed)
             && lines.start <= line
         {
             self.passed += 1;
+            // Of overlapping comments, the one that reaches furthest supplies the explanation.
             if lines.end > self.silent_until {
                 self.silent_until = lines.end;
-                self.reason = directives[*at].reason;
+                self.reason = directives[*directive].reason;
             }
             if lines.contains(&line) {
-                directives[*at].names[*name].standing = SuppressionUsage::Used;
+                directives[*directive].names[*name].standing = SuppressionUsage::Used;
             }
         }
         (line < self.silent_until).then_some(self.reason)

@@ -66,12 +66,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a volume at `/var/lib/postgresql/data`, with which PostgreSQL 18 and newer refuse to start.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(known) = recognized_image(service).map(|it| it.as_of(stack.today)) else { return };
     let Some(path) = known.data() else { return };
     for target in refused_targets(service, &known) {
         let target_path = target.value.trim_end_matches('/');
         let name = service.image.as_ref().map_or("", |it| image_repository_name(&it.value));
+        // A tag without a version, such as `latest`, means at least 18.
         let version = known.major().unwrap_or(18);
         let at = backticked(target_path);
         let message = format!("PostgreSQL {version} will not start with a volume at {at}");
@@ -89,8 +91,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports a mount at the data directory of another variant. It only stops the program if it has data, which the
-/// files don't show.
+/// Reports a mount at a data directory that only other variants of the image use, such as `/var/lib/ghost/content` for
+/// Ghost 7.
+///
+/// The program only refuses to start if the mount has data. The stack file doesn't show that, so the finding is not
+/// certain.
 fn check_former_directory(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(known) = recognized_image(service) else { return };
     let Some((former, path)) = known.program().former_data.as_ref().zip(known.data()) else {

@@ -129,12 +129,15 @@ fn is_never_pushed(service: &Named<Service>, image: &Text, stack: &Stack) -> boo
         && !stack.images.facts(service).is_some_and(ImageFacts::exists)
 }
 
+/// Reports an image that the deploy builds on one node and never pushes, although the service can run on another.
 fn report_never_pushed(
     service: &Named<Service>,
     image: &Text,
     stack: &Stack,
     context: &mut RuleContext,
 ) {
+    // Instead of pushing the image, the user can pin the service to the manager that builds it. That is no option if
+    // its tasks need several nodes, or must run on workers.
     let can_be_pinned = !may_be_global(service)
         && !needs_several_nodes(service)
         && !stack.context.nodes.confine_to_workers(service);
@@ -162,7 +165,10 @@ fn push_help(name: &str) -> String {
     format!("{push}; a private one needs `--with-registry-auth`")
 }
 
-/// Says what builds the image under a fixed tag, such as "the deploy", if nothing replaces the tasks afterwards.
+/// Detects an image that is rebuilt under the same tag, such as `shop:latest`, and never pushed. Swarm then sees no
+/// change, and keeps the old tasks.
+///
+/// Returns what builds it, as the subject of a message, or `None` if the service may get the new image anyway.
 fn builder_without_update(
     service: &Named<Service>,
     image: &Text,
@@ -170,8 +176,10 @@ fn builder_without_update(
     context: &RuleContext,
 ) -> Option<&'static str> {
     let builds = &stack.context.builds;
-    // On several nodes, such an image is reported because they cannot pull it. Pushing it solves both problems.
+    // If the service can run on several nodes, an image from another script is reported because they cannot pull it.
+    // Pushing it solves both problems.
     let can_move = || stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes;
+    // A service "misses" a build if the image is not pushed, and no command updates the service.
     let builder = if builds.misses(image, &service.name) {
         "the deploy"
     } else if builds.misses_build_elsewhere(image, &service.name) && !can_move() {
@@ -180,11 +188,14 @@ fn builder_without_update(
         return None;
     };
 
+    // A variable such as `${COMMIT}` in the service changes its spec with each build. `path` starts with `services` and
+    // the name of the service.
     let changes_service = |it: &VariableUse| {
         it.path.get(1) == Some(&service.name.value) && may_differ_per_build(&it.name, context)
     };
     // A version in a variable is probably raised for each release.
     let is_fixed = !image.place.is_interpolated() || tag(image).is_none_or(|it| it == "latest");
+    // A job starts new tasks with each deploy.
     let is_replaced = may_be_job(service) || stack.unknown_uses().any(changes_service);
     (is_fixed && !is_replaced).then_some(builder)
 }
@@ -208,8 +219,10 @@ fn may_differ_per_build(variable: &str, context: &RuleContext) -> bool {
     ];
     const OF_SHELL: [&str; 6] = ["HOME", "LOGNAME", "PATH", "PWD", "SHELL", "USER"];
 
+    // The deploy supplies a value that is not in the repository, as a script does with `NOW=$(date)`.
     let is_computed =
         context.surroundings.gives_variable(variable) && !OF_SHELL.contains(&variable);
+    // A secret stays the same between builds, even with a name such as `DEPLOY_TOKEN`.
     !is_secret_name(variable)
         && (is_computed || variable.split('_').any(|it| OF_BUILD.contains(&it)))
 }

@@ -152,10 +152,12 @@ fn check_renamed(written: &Text, image: &Image, context: &mut RuleContext) {
         .fix(Patch::risky(patch, format!("use {}", backticked(successor))));
 }
 
+/// Reports an image such as `bitnami/postgresql:16.4.0`. Bitnami has moved its versioned tags to `bitnamilegacy`.
 fn check_bitnami(written: &Text, image: &Image, context: &mut RuleContext) {
     let Some(name) = image.path.strip_prefix("bitnami/") else { return };
     let Some(tag) = &image.tag else { return };
 
+    // `latest` has not moved, and with a digest, Docker doesn't look up the tag.
     if tag.text != "latest" && image.digest.is_none() {
         let legacy = format!("bitnamilegacy/{name}");
         let patch = Patch::part(written.place, &(0..image.path_range.end), &legacy);

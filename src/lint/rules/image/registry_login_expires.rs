@@ -62,8 +62,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an image that the nodes pull with a short-lived login from the deploy script, such as a CI job's token.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let deploy = &stack.images.deploy;
+    // Without `--with-registry-auth`, the nodes don't get the login.
     if deploy.with_registry_auth != Some(true) {
         return;
     }
@@ -72,6 +74,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let login = deploy.logins.iter().rfind(|it| is_for(it, image));
     let Some(expiry) = login.and_then(|it| it.expiry.as_ref()) else { return };
 
+    // A task that can't move finds the image on its node, and a public image needs no login.
     let moves = stack.context.nodes.has_several_nodes_for(service);
     if moves == HoldsOnNodes::No || may_be_public(image, deploy) {
         return;
@@ -98,24 +101,29 @@ fn may_be_public(image: &Text, deploy: &DeployImages) -> bool {
     image.value.starts_with("public.ecr.aws/") || public.any(|(name, _)| can_be(name))
 }
 
-/// Whether a login is for the registry of an image. Either can have the registry in a variable.
+/// Whether a `docker login` in the deploy script may be for the registry of an image. Either can have the registry in a
+/// variable. `login.registry` is empty if it is unknown.
 fn is_for(login: &ScriptLogin, image: &Text) -> bool {
     let host = image.value.split('/').next().unwrap_or_default();
     if !login.registry.is_empty() {
         return login.registry == host;
     }
+    // Both are variables, as in `docker login $REGISTRY` and `image: $REGISTRY/shop`, so assume that they are the same.
     if FieldValue::of(image).is_unknown() && host.starts_with('$') {
         return true;
     }
 
+    // Only the login's registry is unknown. The kind of its password tells whose registry it can be.
     match &login.expiry {
         Some(Expiry::JobToken(name)) if is_of_gitlab(name) => {
+            // GitLab can be self-hosted, usually under a name such as `registry.example.com`.
             let is_registry = host.starts_with("registry.") || host.contains("gitlab.");
             is_registry && !super::registry_login_needed::PUBLIC.contains(&host)
         }
+        // Any other job token is GitHub's.
         Some(Expiry::JobToken(_)) => host == "ghcr.io",
         Some(cloud) => cloud.is_of_cloud_registry(host),
-        // It might replace the login that expires.
+        // A lasting login can be for any registry, so it might replace one that expires.
         None => true,
     }
 }

@@ -55,7 +55,9 @@ pub struct Decided {
 }
 
 impl Decided {
-    /// Starts the decision on a finding that `stops` this much, and whose rule has this `impact`.
+    /// Returns the initial state of a finding whose level is being decided. Later steps fill in the other fields.
+    ///
+    /// `stops` is what fails if the finding holds, such as the deploy, and `impact` is how bad its rule's findings are.
     pub(in crate::rules::framework) fn stopping(stops: FailureScope, impact: RuleImpact) -> Self {
         Self {
             stops,
@@ -68,7 +70,9 @@ impl Decided {
             outages: Vec::new(),
             identities: Vec::new(),
             values: 0,
-            // A finding gets its own age with its identities. One that is covered or silenced is never new.
+            // The age says whether a change introduces the finding. It starts as "not new", which is final for a
+            // finding that another one covers or a comment silences. The others get their real age with their
+            // `identities`.
             age: Age::without_base(FindingOrigin::State),
             parts: Vec::new(),
             listing: Listing::default(),

@@ -265,10 +265,13 @@ impl Finding {
         });
     }
 
-    /// Passes each of those texts through `mask`, also in the findings that it stands for. A comment or a command with a
-    /// mask in it would not work, and is left out.
+    /// Passes each text that a report can print through `mask`, which hides secrets. That includes the texts of the
+    /// findings that this one stands for.
+    ///
+    /// A suggested ignore comment or command would not work with a masked part, so it is left out.
     #[doc(hidden)]
     pub fn mask_texts(&mut self, mask: impl Fn(&str) -> String + Copy) {
+        // The suggested ignore comment lists these keys with spaces between them, so a secret can span several.
         let all_keys = self.acceptance.keys().join(" ");
         if self.acceptance.keys().iter().chain([&all_keys]).any(|it| mask(it) != *it) {
             self.withhold_ignore_comment();
@@ -279,6 +282,7 @@ impl Finding {
         for text in self.printed_texts_mut() {
             *text = mask(text);
         }
+        // A finding about a change with an unknown effect also has the paths of changed files in its cause.
         if let Some(FindingCause::ChangeGap(doubt)) = self.cause() {
             self.set_cause(FindingCause::ChangeGap(doubt.map_paths(mask)));
         }

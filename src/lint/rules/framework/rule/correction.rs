@@ -13,6 +13,7 @@ impl RuleContext<'_> {
     pub fn corrected(&self, span: Span, written: &str, meant: &str) -> Option<Patch> {
         let site = self.top(span.source)?.find(span);
         if let Some(site) = &site {
+            // Correcting `bakc` in `networks: [back, bakc]` would list the network twice.
             if is_listed(site, meant) {
                 return None;
             }
@@ -24,6 +25,8 @@ impl RuleContext<'_> {
             }
         }
 
+        // The word is only a part of a value, such as `data` in `data:/data`. That edit changes the raw text, so
+        // neither word may need quotes or escapes.
         let text = self.text(span);
         let is_plain = |it: &str| !it.is_empty() && it.chars().all(is_name_char);
         if !is_plain(written) || !is_plain(meant) {

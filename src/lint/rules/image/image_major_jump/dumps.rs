@@ -26,6 +26,10 @@ const INCLUDE: &str = "include";
 /// The longest chain of config files that is read.
 const MAX_INCLUDE_DEPTH: usize = 2;
 
+/// Reports a `change` that gives Redis or Valkey a dump in a format that it cannot read, such as a move from
+/// `redis:7.4` to `valkey/valkey:8` on the same volume.
+///
+/// The `reader` is the server after the deploy, and the `writer` is the one whose dump it finds.
 pub(super) fn check(
     change: &Change,
     diff: &Diff,
@@ -44,14 +48,15 @@ pub(super) fn check(
     let files = mounted_texts::of_service(service, deployment.stack);
     let Some(reader) = Server::of(new, &files) else { return };
 
-    // A release that has never started has left the dump of the one before it.
     let running = diff.running.service(&change.name);
+    // If the running release has never started, the dump is from the one before it.
     let last_working = running.and_then(before_failed_release);
     let changes_image =
         change.fields.iter().any(|it| it.path == "TaskTemplate.ContainerSpec.Image");
     let predecessors = match running {
         Some(_) if !changes_image => return,
         Some(running) => vec![last_working.as_ref().unwrap_or(&running.spec)],
+        // A new service may be a renamed one, and get the volume of a service that the stack no longer has.
         None => removed_services(diff),
     };
     let mut writers = predecessors.into_iter().filter_map(|it| Server::of(it, &files));
@@ -59,12 +64,15 @@ pub(super) fn check(
         return;
     };
 
+    // The failure is not certain if the running version has never worked, which makes the writer a guess, if settings
+    // that we cannot see may turn dumps off, or if either server has no replicas.
     let has_never_worked = running.is_some_and(|it| it.versions().has_never_worked());
     let is_certain = failure == DumpFailure::Certain
         && !has_never_worked
         && !has_unknown(command_line(service))
         && [&reader, &writer].iter().all(|it| it.is_fully_known && it.has_tasks);
     let verb = if is_certain { "will" } else { "might" };
+    // The format of a release that is newer than all known ones may still be readable.
     let reason = if dump::is_beyond_table(&writer.image) && !is_certain {
         " if it cannot"
     } else {
@@ -99,13 +107,19 @@ struct Server<'a> {
 }
 
 impl<'a> Server<'a> {
-    /// `files` are those that the service mounts now. They stand for the old ones too, which a spec doesn't have.
+    /// Reads the settings that decide how the Redis or Valkey in `spec` stores its data. Returns `None` if its version
+    /// is unknown, or if it isn't known to keep its dumps in a lasting mount at `/data`.
+    ///
+    /// `files` are the config files that the service mounts after the deploy. They are used for an old spec too,
+    /// because a spec doesn't have their contents.
     fn of(spec: &'a ServiceSpec, files: &[MountedText]) -> Option<Self> {
         let container = &spec.task_template.container_spec;
         let image = image::recognize_image(&container.image)?;
         let is_only_digest = image.tag.is_none() && container.image.contains('@');
+        // Of nested mounts, the deepest one has the data directory.
         let mounts = container.mounts.iter().filter(|it| path_contains(&it.target, DATA));
         let mount = mounts.max_by_key(|it| it.target.len()).filter(|it| reaches_next_task(it))?;
+        // A bare digest or a variable hides the version, and a read-only mount gets no dumps.
         if is_only_digest || container.image.contains('$') || mount.read_only {
             return None;
         }
@@ -113,6 +127,7 @@ impl<'a> Server<'a> {
         let items: Vec<_> =
             container.command.iter().chain(&container.args).map(String::as_str).collect();
         let words = server_arguments(&items)?;
+        // Turn the arguments into lines of a config file: `--save 60 1` becomes `save 60 1`.
         let mut options: Vec<Vec<String>> = Vec::new();
         for word in &words {
             match (word.strip_prefix("--"), options.last_mut()) {
@@ -129,17 +144,21 @@ impl<'a> Server<'a> {
         let settings = with_included_files(options, files, MAX_INCLUDE_DEPTH);
 
         let has_extra_flags = container.env.iter().any(|it| it.starts_with("VALKEY_EXTRA_FLAGS="));
+        // A config file, a variable or a private copy of the image may have settings that are not seen here.
         let is_fully_known =
             !has_config && !has_unknown_word && !has_extra_flags && !image.is_copy();
         let has_tasks = !matches!(&spec.mode, Mode::Replicated(it) if it.replicas == Some(0));
         let server = Self { image, storage: storage(mount), settings, is_fully_known, has_tasks };
 
+        // The setting `dir` can move the dumps. It is relative to the working directory, which the images set to
+        // `/data`.
         let working_dir = if container.dir.is_empty() { DATA } else { container.dir.as_str() };
         let directory = absolute(server.value("dir").unwrap_or("."), Some(working_dir))?;
         (directory == DATA).then_some(server)
     }
 
-    /// Says whether it fails on the files that an earlier version has written.
+    /// Says how sure it is that this Redis or Valkey fails to load the dump of the earlier server `writer`. Returns
+    /// `None` if it doesn't load that dump, or can read it.
     fn failure(&self, writer: &Self) -> Option<DumpFailure> {
         let has_same_place = self.storage == writer.storage
             && self.value("dbfilename") == writer.value("dbfilename");
@@ -147,10 +166,12 @@ impl<'a> Server<'a> {
         let finds_dump = if self.has_value("appendonly", "yes") {
             writer.has_value("appendonly", "yes") && !writer.has_value("aof-use-rdb-preamble", "no")
         } else {
+            // `save ""` turns dumps off, and a variable might do so.
             writer
                 .value("save")
                 .is_none_or(|it| !it.trim_matches(['"', '\'']).is_empty() && !it.contains('$'))
         };
+        // With this setting, the server tries to load a dump whatever its version is.
         let checks_format = !self.has_value("rdb-version-check", "relaxed");
         if !(has_same_place && finds_dump && checks_format) {
             return None;

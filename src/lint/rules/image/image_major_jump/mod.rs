@@ -182,7 +182,10 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Reports a new release of MinIO, or its fork, that gets the drive of an old release. Their tags are days.
+/// Reports a new release of MinIO, or of its fork, that gets the data of a release from before October 2022. Newer
+/// releases cannot read the old format of a single drive.
+///
+/// MinIO needs a check of its own, because its tags have dates instead of versions.
 fn check_minio_drive(
     change: &Change,
     diff: &Diff,
@@ -198,9 +201,11 @@ fn check_minio_drive(
     let Some(new) = deployment.spec(service) else { return };
 
     let running = diff.running.service(&change.name);
+    // A new service may be a renamed one, and get the data of a service that the stack no longer has.
     let predecessors = running.map_or_else(|| removed_services(diff), |it| vec![&it.spec]);
     let drive = predecessors.into_iter().filter(|old| gets_same_data(old, new)).find_map(|old| {
         let container = &old.task_template.container_spec;
+        // Only a server with one drive can have the old format. Its drives are in the command or in this variable.
         let volumes = container.env.iter().filter_map(|it| it.strip_prefix("MINIO_VOLUMES="));
         let words = container.command.iter().chain(&container.args).map(String::as_str);
         OldDrive::of(&container.image, words.chain(volumes))
@@ -295,6 +300,9 @@ fn removed_services<'a>(diff: &'a Diff) -> Vec<&'a ServiceSpec> {
         .collect()
 }
 
+/// Reports a `jump` between versions of the program `known` that its data doesn't survive, as from PostgreSQL 15 to 17.
+///
+/// `may_be_return` says that a downgrade may only undo an upgrade that has failed, so that the data still fits.
 fn report<'f>(
     span: Span,
     known: &image::RecognizedImage,
@@ -308,6 +316,8 @@ fn report<'f>(
     let product = known.title();
     let outcome = if *may_work { "might not" } else { "will not" };
     let message = format!("{product} {is} {outcome} start with data from {product} {was}");
+    // `skipped` is a version through which the program can upgrade its own data, and `finalized_by` a command that
+    // completes such a step. Without such a version, only a dump gets the data across.
     let help = match (skipped, finalized_by) {
         (Some(step), Some(command)) => {
             format!("deploy {product} {step} first, and upgrade the data with `{command}`").into()
@@ -321,7 +331,8 @@ fn report<'f>(
         (None, _) => Help::from(DUMP),
     };
 
-    // The comment of an earlier upgrade to this version must not accept the way back to it.
+    // An ignore comment must name this key to accept the finding. The key of a downgrade has both versions, so that the
+    // comment of an earlier upgrade to this version doesn't accept the way back to it.
     let version = if is.precedes(*was) { was.key_of_step(*is) } else { is.key() };
     // A copy in a private registry may migrate the data itself.
     context

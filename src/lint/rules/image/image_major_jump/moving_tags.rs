@@ -28,6 +28,8 @@ fn releases(image: &str, known: &RecognizedImage) -> Option<ReleaseRange> {
     (!is_hidden).then(|| known.releases())
 }
 
+/// Reports a change of the tag that the data of the program `known` might not survive. It is never certain, because a
+/// tag such as `latest` can mean several versions.
 pub(super) fn report<'f>(
     span: Span,
     known: &RecognizedImage,
@@ -37,7 +39,9 @@ pub(super) fn report<'f>(
     const DUMP: &str = "dump the data with the old version, then restore it into a new volume";
 
     let product = known.title();
+    // `key` is what an ignore comment must name to accept this change.
     let (message, help, key) = match jump {
+        // As from `postgres:19` to `postgres:latest`.
         PossibleJump::LaterReader { from } => (
             format!(
                 "this tag can mean a later {product}, which might not start with data from {product} {from}"
@@ -45,6 +49,7 @@ pub(super) fn report<'f>(
             Help::from(format!("keep version {from} in the tag")),
             format!("{}-to-latest", from.key()),
         ),
+        // As from `postgres:latest` to `postgres:18`.
         PossibleJump::OtherWriter { from, to } => (
             format!(
                 "{product} {to} might not start, because its data can be from {product} {from}"

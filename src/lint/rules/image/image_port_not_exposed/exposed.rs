@@ -9,17 +9,21 @@ use crate::behavior::services::recognized_image;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
 
+/// Reports a Traefik label that leads to a port which is not in the `EXPOSE` of the service's image.
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(config) = stack.images.config(service) else { return };
     let exposed: Vec<String> = config.tcp_ports().map(|it| it.to_string()).collect();
-    // The table knows more than `EXPOSE`.
+    // The table of well-known programs is more reliable than `EXPOSE`. If it has all ports of this image,
+    // `served::check_own` checks the labels.
     let is_listed = recognized_image(service)
         .is_some_and(|it| !it.is_copy() && it.program().other_ports.is_some());
+    // An image without `EXPOSE` says nothing about its ports.
     if exposed.is_empty() || is_listed {
         return;
     }
 
     for PortUse { place: label, port, .. } in routed_ports(service, stack) {
+        // A setting such as `PORT=3000` can make the program listen on a port that the image doesn't expose.
         if config.tcp_ports().any(|it| it == port) || mentions_port(service, port) {
             continue;
         }

@@ -34,11 +34,14 @@ pub(super) fn read(diff: &Diff, stack: &Stack, disk: &dyn Files) -> BTreeMap<Str
     stack.services.iter().map(|it| (it.name.value.clone(), of_service(it, stack, disk))).collect()
 }
 
+/// Returns the texts of the files that a service mounts from the repository, so that they can be searched for a port.
+/// Of a mounted directory, it reads only the files that look like settings, and no subdirectories.
 fn of_service(service: &Service, stack: &Stack, disk: &dyn Files) -> Vec<String> {
     let mut paths = Vec::new();
     for mount in ContainerMounts::of(service, stack).all {
         let Some(source) = mount.source.map(Path::new) else { continue };
         let mut names = if mount.is_file { Vec::new() } else { disk.file_names(source) };
+        // A bind mount without entries may be a single file.
         if names.is_empty() {
             paths.push(source.to_owned());
         }

@@ -23,6 +23,8 @@ use crate::rules::image::image_port_not_exposed::{mounted_files, served};
 use crate::rules::shared::built::is_built;
 
 /// Reports each service that the change cuts off from a published port, a proxy, its health check or a caller.
+///
+/// For example, `PORT` changes from 3000 to 8080, but `ports` still has `80:3000`.
 pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
     let comparison = StackComparison::new(diff, stack, context.files());
@@ -34,6 +36,7 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
     for (id, calls) in comparison.affected_servers(context.calls()) {
         let Some(server) = id.find(stack) else { continue };
         let mut lost = comparison.lost_connections(&id, server, &calls);
+        // The message names the ports, so it would reveal one that comes from a secret or from outside the repository.
         lost.retain(|it| !it.is_hidden(&hidden));
         report(&lost, server, context);
     }
@@ -71,7 +74,10 @@ impl<'a> StackComparison<'a> {
         id.stack == self.stack.context.stack_name
     }
 
-    /// Returns the services that are edited or have an edited caller, each with the `calls` that this concerns.
+    /// Returns the services whose connections the change may break: those that it edits, and those that an edited
+    /// service connects to. Each comes with those of the `calls` to it in which either end is edited.
+    ///
+    /// A call is an address in a service's settings, such as `DB_URL=postgres://db:5432`.
     fn affected_servers<'c>(
         &self,
         calls: &'c [ServiceCall],
@@ -83,6 +89,7 @@ impl<'a> StackComparison<'a> {
 
         let is_edited = |it: &ServiceId| self.is_own(it) && self.edited.contains_key(&*it.service);
         for call in calls {
+            // If several services have the host's name, it is unknown whose ports count.
             if let Some(server) = only_server(call)
                 && (is_edited(server) || is_edited(&call.caller))
             {
@@ -92,15 +99,20 @@ impl<'a> StackComparison<'a> {
         servers
     }
 
-    /// Returns what no longer reaches a server. `calls` are those from this stack.
+    /// Returns the connections that reached `server` before the change, and lead to a closed port after it. They come
+    /// from its own settings, such as a published port or its health check, or from other services.
+    ///
+    /// `calls` are the addresses of the server in the settings of this stack's services.
     fn lost_connections(
         &self,
         id: &ServiceId,
         server: &Named<Service>,
         calls: &[&ServiceCall],
     ) -> Vec<LostConnection> {
+        // Only a service of this stack that exists before and after the change has an `update`.
         let update = self.updates.get(&*id.service).copied().filter(|_| self.is_own(id));
         let is_new = self.is_own(id) && update.is_none();
+        // A new service had no connections, and one without replicas is meant to have none.
         if is_new || known_replica_count(server) == Some(0) {
             return Vec::new();
         }
@@ -126,6 +138,7 @@ impl<'a> StackComparison<'a> {
         }
 
         lost.retain(|it| {
+            // The checks that need no earlier version may already warn about this port.
             let is_reported = it.is_caller_in_stack
                 && it.is_server_in_stack
                 && served::warns_of(&it.mismatch.port_use, server, self.stack);
@@ -157,7 +170,10 @@ impl<'a> StackComparison<'a> {
         Some((update.service, self.stack))
     }
 
-    /// Returns the mismatches among the `calls` of one service to a server with these ports.
+    /// Returns the connections of one caller that reached a server before the change, and miss its port afterwards.
+    ///
+    /// `calls` are the addresses of the server in the caller's settings after the change, and must not be empty.
+    /// `ports` has the server's ports in both versions.
     fn mismatches_of_caller(
         &self,
         calls: &[&ServiceCall],
@@ -168,17 +184,25 @@ impl<'a> StackComparison<'a> {
         let after: Vec<_> =
             calls.iter().filter_map(|it| PortUse::of_call(it, caller, self.stack)).collect();
         let Some(earlier) = self.edited.get(&*id.service).filter(|_| self.is_own(id)) else {
+            // The caller is not edited, so it used the same ports before.
             return ports.mismatches(&after, &after);
         };
 
+        // Addresses can be in config files too. `mounting` is a version of the caller that mounts the earlier files,
+        // and `stack` has their contents.
         let (mounting, stack) = self.earlier_mounts(&id.service).unwrap_or((earlier, self.stack));
         let mut earlier_calls = calls::unresolved(earlier, mounting, stack);
+        // The earlier calls are not resolved, so only their host tells that they went to this server.
         earlier_calls.retain(|old| calls.iter().any(|it| it.host == old.host));
         let before = earlier_calls.iter().filter_map(|it| PortUse::of_call(it, earlier, stack));
         ports.mismatches(&before.collect::<Vec<_>>(), &after)
     }
 
-    /// Whether the server may listen on the port of a mismatch in a way that the model does not see.
+    /// Whether a connection that seems to miss the server's port may still work, so that the `mismatch` must not be
+    /// reported. For example, a mounted file may make the server listen on that port too.
+    ///
+    /// `port_use` is the connection, `listener` the port that the server is known to open, and `old_port` the one on
+    /// which both agreed before the change. `update` is `None` for a server in another stack.
     fn may_answer(
         &self,
         mismatch: &PortMismatch,
@@ -186,20 +210,12 @@ impl<'a> StackComparison<'a> {
         update: Option<ServiceUpdate>,
     ) -> bool {
         let PortMismatch { port_use, listener, old_port } = mismatch;
+        // A port that the user has configured is more reliable than an image's default, or a guess from a health check.
         let is_stated =
             matches!(listener.source, ListenerSource::Setting(_) | ListenerSource::Config { .. });
         let stock = StockServer::of(server, self.stack);
         let is_in_settings = settings_mention(server, stock.as_ref(), port_use.port);
-        // A setting that moves closes its old port. Any other port is closed only if all of the image's are known.
-        let has_left_port = mismatch.moved_side() == MovedSide::Listener
-            && matches!(listener.source, ListenerSource::Setting(_));
-        let is_from_config = matches!(listener.source, ListenerSource::Config { .. });
-        let has_mounted_files =
-            || self.mounted_files.get(&server.name.value).is_some_and(|it| !it.is_empty());
-        let are_files_read = update.is_some() && (is_from_config || has_mounted_files());
-        if !has_left_port
-            && stock.is_some_and(|it| !it.opens_only_by_name(port_use.port, are_files_read))
-        {
+        if stock.is_some_and(|it| self.may_open_other_port(&it, mismatch, server, update)) {
             return true;
         }
 
@@ -217,6 +233,7 @@ impl<'a> StackComparison<'a> {
                 .config(server)
                 .is_some_and(|image| image.tcp_ports().any(|exposed| exposed == port))
         };
+        // A custom build or an unknown variable can replace the image's default port.
         let is_default_doubtful = listener.source == ListenerSource::Default
             && (is_built(server, self.stack) || has_unknown_variable(server));
         let may_be_set_elsewhere =
@@ -225,12 +242,41 @@ impl<'a> StackComparison<'a> {
             return true;
         }
 
+        // Only the server has moved. That is harmless if its setting is just the port that the program shows in links.
         if mismatch.moved_side() == MovedSide::Listener {
             return is_outside_port(mismatch);
         }
+        // The connection has moved. A different image may serve its new port, and so may one that exposes it, unless a
+        // setting replaces the exposed port: with `EXPOSE 80` and `PORT=8080`, port 80 is closed.
         is_mentioned
             || update.replaces_image()
             || (exposes(port_use.port) && (!is_stated || exposes(*old_port)))
+    }
+
+    /// Whether a `server` with a well-known image (`stock`) may listen on the port that a `mismatch` connects to,
+    /// although no visible setting names that port. `update` is `None` for a server in another stack, whose files are
+    /// not read.
+    fn may_open_other_port(
+        &self,
+        stock: &StockServer,
+        mismatch: &PortMismatch,
+        server: &Named<Service>,
+        update: Option<ServiceUpdate>,
+    ) -> bool {
+        let source = &mismatch.listener.source;
+        // A setting that moves, as from `PGPORT=5433` to `PGPORT=5434`, closes its old port.
+        if mismatch.moved_side() == MovedSide::Listener
+            && matches!(source, ListenerSource::Setting(_))
+        {
+            return false;
+        }
+
+        // Any other port is closed only if all settings that could open it have been read.
+        let is_from_config = matches!(source, ListenerSource::Config { .. });
+        let has_mounted_files =
+            || self.mounted_files.get(&server.name.value).is_some_and(|it| !it.is_empty());
+        let are_files_read = update.is_some() && (is_from_config || has_mounted_files());
+        !stock.opens_only_by_name(mismatch.port_use.port, are_files_read)
     }
 
     /// Whether a change may give a service settings from a file that the repository lacks.

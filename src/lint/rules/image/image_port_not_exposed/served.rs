@@ -174,18 +174,24 @@ pub(super) fn check_dashboard(service: &Named<Service>, stack: &Stack, context: 
     }
 }
 
-/// Returns the label by which a router of Traefik's own service leads to the port of the dashboard.
+/// Finds a label `loadbalancer.server.port=8080` on Traefik's own `service` to which one of its routers forwards
+/// requests. Returns the location of the port.
 fn routed_dashboard_port(service: &Named<Service>, stack: &Stack) -> Option<ValueLocation> {
     let view = traefik_routing_table(stack).view_of(&service.name)?;
     let routers = view.entry(&service.name)?.definitions(TraefikSection::Routers);
 
+    // A router that only redirects, as from HTTP to HTTPS, never uses the port. Its `parts` are the router itself,
+    // followed by the middlewares and services that it names.
     let forwarding = routers
+        // A label with an unknown name could change the router.
         .filter(|router| !router.object.is_open)
         .map(|router| view.parts(router))
+        // A part that is defined elsewhere could be the redirect to HTTPS, unless the router has TLS already.
         .filter(|parts| parts.unknown.is_empty() || parts.known[0].object.node.has("tls"))
         .filter(|parts| {
             !parts.middlewares().any(|kind| kind.is("redirectscheme") || kind.is("redirectregex"))
         });
+    // Port 8080 in the labels of another service is a port of that service.
     let own_parts = forwarding.flat_map(|parts| parts.known).filter(|part| {
         part.entry.is_some_and(|entry| entry.stack.is_none() && entry.service == service.name.value)
     });

@@ -65,9 +65,13 @@ impl LostConnection {
         format!("{} {verb} {}", self.client(), port_use.port)
     }
 
+    /// Says which side has changed its port, as in "`web` moves from port 80 to 8080, but Traefik still uses 80".
+    ///
+    /// The `listener` is the port of the server, and a use is whatever connects to it.
     fn message(&self, server: &str) -> String {
         let PortMismatch { old_port, listener, .. } = &self.mismatch;
         let clause = self.clause();
+        // No setting names the server's port. It is only inferred from a published port or a health check.
         let is_stand_in = matches!(listener.source, ListenerSource::StandIn(_));
         match self.mismatch.moved_side() {
             MovedSide::Use if is_stand_in => {
@@ -81,9 +85,12 @@ impl LostConnection {
         }
     }
 
+    /// Says how to make the `server` and whatever connects to it agree on a port again: complete the change, or undo
+    /// it.
     fn help(&self, server: &str) -> Help {
         let PortMismatch { port_use, old_port, listener } = &self.mismatch;
         let port = port_use.port;
+        // The server has moved to another port, so the client can follow it.
         if self.mismatch.moved_side() != MovedSide::Use {
             let place = if self.is_caller_in_stack {
                 "here".to_owned()
@@ -94,6 +101,7 @@ impl LostConnection {
                 .or(format!("keep port {old_port} in both places"));
         }
 
+        // Only the client has moved.
         let help = Help::from(format!("keep port {old_port} here"))
             .or(format!("make {server} listen on {port}"));
         if port_use.kind == UseKind::Published {
