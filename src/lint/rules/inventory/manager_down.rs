@@ -53,8 +53,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports each manager that is down while the others still have a quorum.
 fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let quorum = Quorum::of(deployment.cluster);
+    // `quorum-lost` reports the worse case.
     if !quorum.is_kept() {
         return;
     }
@@ -65,6 +67,7 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     for manager in managers.filter(|it| !it.is_reachable() || it.state.value == NodeStatus::Down) {
         context
             .draft()
+            // Without the running swarm, this is only what the user has written in the inventory.
             .downgrade_if(deployment.cluster.running.is_none(), Severity::Info)
             .report(
                 &manager.name,

@@ -66,6 +66,7 @@ pub const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the firewalls in the inventory that let anyone reach Swarm's internal ports or the Docker API.
 fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     for node in &deployment.cluster.nodes {
         let Some(firewall) = &node.firewall else { continue };
@@ -78,9 +79,9 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
             continue;
         }
 
-        let inner = inner(node, deployment.cluster);
+        let ports = internal_ports(node, deployment.cluster);
         for rule in firewall.allow.iter().filter(|it| is_anyone(&it.from.value)) {
-            check_public_rule(rule, &inner, context);
+            check_public_rule(rule, &ports, context);
         }
     }
 }
@@ -129,15 +130,16 @@ fn check_public_rule(rule: &Allow, internal_ports: &[Ports], context: &mut RuleC
     }
 }
 
-/// Returns the first port for which this rule has an error.
+/// Returns the first internal port, such as 2377/tcp, that a firewall rule of some node explicitly opens to everyone.
 pub fn first_open_port(cluster: &Cluster) -> Option<Ports> {
     for node in &cluster.nodes {
         let Some(firewall) = &node.firewall else { continue };
+        // A rule without `from` may be meant for a private network, so it doesn't count.
         let public =
             firewall.allow.iter().filter(|it| is_anyone(&it.from.value) && !lacks_source(it));
         let open: Vec<_> = public.flat_map(|it| &it.ports).collect();
 
-        for port in inner(node, cluster) {
+        for port in internal_ports(node, cluster) {
             if open.iter().any(|it| it.covers(&port)) {
                 return Some(port);
             }
@@ -157,7 +159,7 @@ fn is_anyone(peer: &Peer) -> bool {
 
 /// Returns the ports that must not be public: those for traffic between nodes, and Docker's
 /// unencrypted API.
-fn inner(node: &Node, cluster: &Cluster) -> Vec<Ports> {
+fn internal_ports(node: &Node, cluster: &Cluster) -> Vec<Ports> {
     let port = |transport, it: u16| Ports::Of(transport, it..=it);
     let mut ports = vec![
         port(Transport::Tcp, 2375),

@@ -119,12 +119,14 @@ fn called_names(calls: &[ServiceCall]) -> BTreeSet<String> {
     calls.iter().filter(|it| conflict(it).is_some()).map(name_of).collect()
 }
 
-/// Reports each conflict at its first call.
+/// Reports the host names in the services' settings that are ambiguous, such as `DB_HOST=db` if two services are called
+/// `db`. All such calls of one name that reach the same services share one finding.
 fn at_calls(stack: &Stack, context: &mut RuleContext) {
     let has_alias = |service: &Named<Service>| {
         service.hostname.is_some()
             || service.networks.iter().flat_map(|it| &it.value).any(|it| !it.aliases.is_empty())
     };
+    // A name can only clash through another stack, an alias or a `hostname`.
     if stack.neighborhood().is_alone() && !stack.services.iter().any(has_alias) {
         return;
     }

@@ -79,6 +79,7 @@ pub(crate) const RULE: Rule = Rule {
 
 const INGRESS_VARIABLE: &str = "CADDY_INGRESS_NETWORKS";
 
+/// Reports a service whose label asks Caddy to proxy to `{{upstreams}}`, although Caddy uses none of its networks.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let labels = || service.deploy.iter().flat_map(|it| &it.labels);
     let Some(label) =
@@ -97,9 +98,11 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
+    // The two may share a network after all, which `CADDY_INGRESS_NETWORKS` calls by a short name such as `edge`
+    // instead of `shop_edge`. That name is then what needs to change.
     let is_shared = |it: &ShortName| service.is_on_network(it.key);
     match (short_names(proxy, stack).into_iter().find(is_shared), proxy) {
-        // `check_short_names` reports it once, for all services.
+        // For a Caddy in this stack, `check_short_names` reports it once, for all services.
         (Some(_), PeerService::Own(_)) => {}
         (Some(short), PeerService::Neighbor(_)) => short.report(label.value.place, stack, context),
         (None, _) => report(service, &label.value, proxy, stack, context),
@@ -138,16 +141,20 @@ impl ShortName<'_> {
     }
 }
 
-/// Returns the ingress networks of a proxy that are only the keys of its networks, as `edge` is for `shop_edge`.
+/// Returns the entries of Caddy's `CADDY_INGRESS_NETWORKS` that it won't find, because they have a network's key in the
+/// stack file (`edge`) instead of its name in the swarm (`shop_edge`).
 fn short_names<'a>(proxy: PeerService, stack: &'a Stack) -> Vec<ShortName<'a>> {
     let declared = stack.networks.iter().map(|it| it.name.as_str()).chain([DEFAULT_NETWORK]);
     let shared: Vec<_> = declared.filter(|it| proxy.is_on(it, stack)).collect();
 
     let short_name = |written: String| {
         let is_found = shared.iter().any(|key| is_called(key, &written, stack));
+        // Skip a correct name, and one that is not among the keys in the proxy's own `networks`.
         if is_found || !proxy.service().is_on_network(&written) {
             return None;
         }
+        // Find the key that `stack` has for this network. If the proxy is in another stack, this one refers to the
+        // network by its full name, which ends in the proxy's key.
         let key = shared.iter().find(|key| match (proxy, swarm_name(key, stack)) {
             (PeerService::Own(_), _) => **key == written,
             (PeerService::Neighbor(_), SwarmName::Exact(name)) => has_key(name, &written),

@@ -78,8 +78,11 @@ const CLUSTER_PORT: u16 = 2377;
 /// The ends of the names of settings for the Docker API, without their separators.
 const SETTINGS: &[&str] = &["dockerendpoint", "dockerhost", "dockerurl", "swarmendpoint"];
 
+/// Reports an address for the Docker API, as in `DOCKER_HOST`, that leads to the service's own container or to the
+/// managers' port 2377.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for call in context.calls_of(service).iter().filter(|it| is_for_docker(it)) {
+        // In a container, `127.0.0.1` is not the node. It only works if the container runs a daemon or a tunnel itself.
         let is_own = call.is_loopback() && call.resolution == HostResolution::Itself;
         let message = if is_own && !may_serve_api(service) {
             format!(
@@ -88,6 +91,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
                 backticked_name(service)
             )
         } else if call.port == Some(CLUSTER_PORT) && call.resolution == HostResolution::Outside {
+            // This only holds for a host outside the stacks. A service can offer the API on any port.
             format!("port {CLUSTER_PORT} is for the nodes of the swarm, and has no Docker API")
         } else {
             continue;

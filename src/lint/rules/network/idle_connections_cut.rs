@@ -53,10 +53,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a database or a queue behind a virtual IP address, where the kernel drops connections that are idle for 900
+/// seconds. The pools of their clients keep such connections open.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(known) = recognized_image(service) else { return };
     let keeps_connections = matches!(known.product.kind, Kind::Database | Kind::Queue)
         && !known.product.ports.is_empty();
+    // With `endpoint_mode: dnsrr`, clients connect to the tasks instead.
     let is_direct = may_skip_virtual_ip(service);
     let sends_keepalives =
         service.sysctls.iter().any(|it| it.name.value == "net.ipv4.tcp_keepalive_time")

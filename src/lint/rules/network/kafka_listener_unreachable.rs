@@ -60,8 +60,13 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a Kafka broker that clients outside the swarm can't use through any of its published ports.
+///
+/// Kafka tells each client to reconnect to the listener's advertised address, so that address must lead to the
+/// published port.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(advertised) = kafka_setting(service, "ADVERTISED_LISTENERS") else { return };
+    // Without `LISTENERS`, assume that the broker listens on the ports that it advertises.
     let listeners = kafka_setting(service, "LISTENERS").unwrap_or(advertised);
     let FieldValue::Known(listeners) = FieldValue::of(&listeners.value) else {
         return;
@@ -74,6 +79,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
         FieldValue::of(&port.published).is_unknown()
             || address_of(port).is_some_and(|address| leads_to(address, port))
     });
+    // A placeholder, such as `${HOST}` or `{{.Node.Hostname}}`, can hide the address of a listener that works.
     let has_unread_listener = advertised.value.as_ref().is_some_and(|it| it.value.contains('{'));
     if has_working_port || has_unread_listener {
         return;

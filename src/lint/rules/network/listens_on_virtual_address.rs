@@ -54,8 +54,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a service that listens on its own name, as `api` does with `--bind api:8000`. The name resolves to a virtual
+/// IP address, which no container has.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for call in context.calls_of(service) {
+        // ZooKeeper has no such option, but listens on its own entry in the list of servers.
         let is_own_entry = || {
             own_zookeeper_entry(service)
                 .is_some_and(|(list, host)| list.place == call.place && host == call.host)
@@ -74,13 +77,13 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Returns the list of servers and the host of this server in it, on which the server listens for
-/// its peers.
+/// Returns ZooKeeper's list of servers, and the host in this server's own entry, on which it listens for its peers.
 fn own_zookeeper_entry(service: &Service) -> Option<(&Text, &str)> {
     let first = |names: &[&str]| names.iter().find_map(|it| known_env_value(service, it));
     let servers = first(&["ZOO_SERVERS", "ZOOKEEPER_SERVERS"])?;
     let id = &first(&["ZOO_MY_ID", "ZOO_SERVER_ID", "ZOOKEEPER_SERVER_ID"])?.value;
 
+    // A setting such as `quorumListenOnAllIPs=true` makes it listen on all addresses instead.
     let listens_on_all = service.environment.iter().any(|entry| {
         let setting = format!("{}={}", entry.name.value, text(entry.value.as_ref()));
         setting.replace('_', "").to_ascii_lowercase().contains("allips")
@@ -89,6 +92,8 @@ fn own_zookeeper_entry(service: &Service) -> Option<(&Text, &str)> {
         return None;
     }
 
+    // The list is either `server.1=zoo1:2888:3888 server.2=…`, or `zoo1:2888:3888,zoo2:…` in the order of the IDs,
+    // which start at 1.
     let mut entries = servers.value.split_whitespace();
     let entry = match entries.find_map(|it| it.strip_prefix(&format!("server.{id}="))) {
         Some(entry) => entry,

@@ -68,8 +68,10 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
+/// Reports a network `driver` that works only within one node, such as `bridge`.
 fn report(driver: &Text, context: &mut RuleContext) {
-    // Only a bridge does what an overlay does.
+    // Without `driver`, the network is an overlay. That can replace a bridge, but not a driver such as `macvlan`, which
+    // connects containers to the node's own network.
     let patch = if driver.value == "bridge" {
         context.editable_entry_at(driver.span()).and_then(|it| it.remove())
     } else {

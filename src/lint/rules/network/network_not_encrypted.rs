@@ -57,7 +57,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports each overlay network that the stack creates and uses without the driver option `encrypted`.
 fn check(stack: &Stack, context: &mut RuleContext) {
+    // The option only affects traffic between nodes.
     if stack.context.nodes.are_several() != HoldsOnNodes::Yes {
         return;
     }
@@ -65,8 +67,8 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     let used = users(stack);
     for network in stack.networks.iter().filter(|it| !is_true(&it.external)) {
         let is_overlay = matches!(text(network.value.driver.as_ref()), "" | "overlay");
-        let is_open = !network.driver_opts.iter().any(|it| it.name.value == "encrypted");
-        if is_overlay && is_open && used.contains_key(network.name.value.as_str()) {
+        let is_encrypted = network.driver_opts.iter().any(|it| it.name.value == "encrypted");
+        if is_overlay && !is_encrypted && used.contains_key(network.name.value.as_str()) {
             let message = format!(
                 "traffic on {} is not encrypted between nodes",
                 backticked(&network.name.value)

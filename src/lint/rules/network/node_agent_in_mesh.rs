@@ -64,10 +64,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a global service that answers for its own node, such as a metrics exporter, but publishes its port through
+/// the routing mesh. A request to one node can then get the data of another.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let is_mixed = |(port, target)| Some((port, speaks_for_node(service, Some(target))?));
-    let Some((port, mount)) = mesh_ports(service).find_map(is_mixed) else { return };
+    // A mount such as `/proc` is what makes the tasks give different answers.
+    let with_node_mount = |(port, target)| Some((port, speaks_for_node(service, Some(target))?));
+    let Some((port, mount)) = mesh_ports(service).find_map(with_node_mount) else { return };
     let moves = stack.context.nodes.has_several_nodes_for(service);
+    // It does no harm on a single node, or if each task can answer for all nodes, as those of Portainer's agent do.
     if moves == HoldsOnNodes::No
         || FieldValue::of(&service.image).may_be(|it| has_role(it, Role::Relay))
     {
@@ -79,6 +83,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         backticked_name(service)
     );
 
+    // The long syntax for ports needs `version` 3.2.
     let help = format!("publish the port with `mode: host`{}", raise_version_hint(2, context));
     context
         .draft_assuming_nodes(moves)

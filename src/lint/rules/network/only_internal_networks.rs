@@ -95,12 +95,18 @@ const CALLED: &[&str] = &[
 /// The last labels of names that a container outside the stacks may have.
 const PRIVATE_DOMAINS: &[&str] = &["internal", "invalid", "local", "localhost", "test"];
 
+/// Reports a service that has only networks with `internal: true`, and so no gateway, although it publishes a port in
+/// host mode or connects to a public address.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let is_cut_off = attached_network_keys(service).iter().all(|it| is_internal(it, stack))
-        && service.ports.iter().all(|port| FieldValue::of(&port.mode).is(|it| it == "host"))
-        && !has_unknown_network(service)
-        && !stack.tool.adds_networks;
-    if !is_cut_off {
+    if !attached_network_keys(service).iter().all(|it| is_internal(it, stack)) {
+        return;
+    }
+    // A port in the routing mesh adds the network `ingress`, which has a gateway.
+    if !service.ports.iter().all(|port| FieldValue::of(&port.mode).is(|it| it == "host")) {
+        return;
+    }
+    // A variable or the deploy tool may add a network that is not internal.
+    if has_unknown_network(service) || stack.tool.adds_networks {
         return;
     }
 

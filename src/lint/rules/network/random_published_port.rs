@@ -47,16 +47,16 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a port without a published number, as in `ports: ["80"]`, for which Swarm chooses one.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for port in &service.ports {
-        let is_open = !FieldValue::of(&port.published).may_be(|it| *it != 0);
+        // `published: 0` also lets Swarm choose.
+        let may_have_number = FieldValue::of(&port.published).may_be(|it| *it != 0);
         // An invalid `published` also loads as `None`, but another rule reports it.
-        let is_wrong = !port.short && context.text(port.place.span).contains("published");
-        if !is_open
-            || is_wrong
-            || port.place.is_unset()
-            || FieldValue::of(&port.target).is_unknown()
-        {
+        let is_invalid = !port.short && context.text(port.place.span).contains("published");
+        // A variable, as in `"${PORTS}"`, may have both numbers.
+        let is_unknown = port.place.is_unset() || FieldValue::of(&port.target).is_unknown();
+        if may_have_number || is_invalid || is_unknown {
             continue;
         }
 

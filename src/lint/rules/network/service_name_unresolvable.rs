@@ -60,6 +60,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a logging driver or a volume whose server is the name of a service, as in
+/// `gelf-address: udp://collector:12201`. The node makes these connections, and service names only resolve inside
+/// containers.
 fn check(stack: &Stack, context: &mut RuleContext) {
     for service in &stack.services {
         let options = service.logging.iter().filter_map(|it| it.options.as_ref()).flatten();

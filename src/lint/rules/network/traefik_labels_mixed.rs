@@ -74,13 +74,21 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports a `traefik.docker` label that will clash with the label of the deploy tool. Only the tool knows its domains,
-/// but a service with a router of its own needs none.
+/// Reports a `traefik.docker` label that may clash with the `traefik.swarm` label that a deploy tool such as Dokploy
+/// adds.
+///
+/// The tool only adds it if the user has given the service a domain there, which the repository doesn't show.
 fn check_added_label(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(tool) = stack.tool.adding_swarm_label else { return };
     let Some(labels) = labels_of(service, stack) else { return };
     let Some(docker) = labels.tree.child("docker") else { return };
-    if labels.tree.has("swarm") || labels.router().is_some() || labels.is_open || labels.is_off() {
+    // The main check of this rule reports a service that has both kinds already.
+    if labels.tree.has("swarm") {
+        return;
+    }
+    // A service needs no domain from the tool if it has a router of its own, may have one in a label with an unknown
+    // name (`is_open`), or has `traefik.enable=false`.
+    if labels.router().is_some() || labels.is_open || labels.is_off() {
         return;
     }
 

@@ -121,7 +121,10 @@ fn help(service: &Service, wanted: &str, keys: &[&str], stack: &Stack) -> String
     }
 }
 
-/// Whether Traefik falls back to the right network, because the services that it concerns have only that one.
+/// Whether it does no harm that Traefik can't find the network `wanted`, because the only one that it can fall back to
+/// is the right one.
+///
+/// The name is in a label of `service`, or in an option if `service` runs Traefik itself.
 fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
     // A port in the routing mesh adds the network `ingress`.
     let has_one = |service: &Service| {
@@ -130,7 +133,8 @@ fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
     };
     let [key] = attached_network_keys(service)[..] else { return false };
     if is_traefik(service) {
-        // Without such services, the option is for those of other stacks.
+        // The option applies to all routed services. If this stack has none, it is meant for those of other stacks,
+        // whose networks aren't checked here.
         let has_router = |other| labels_of(other, stack).is_some_and(|it| it.router().is_some());
         let mut routed = stack
             .services
@@ -141,6 +145,8 @@ fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
     }
 
     let proxies = PeerService::find(stack, ProxyKind::Traefik);
+    // Traefik must be on the service's network. If no Traefik is known, assume so for a network that the label calls by
+    // its key, or that is external.
     let is_shared = if proxies.is_empty() {
         key == wanted || network(stack, key).is_some_and(|it| is_true(&it.external))
     } else {

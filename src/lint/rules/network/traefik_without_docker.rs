@@ -83,6 +83,8 @@ pub(crate) const RULE: Rule = Rule {
 
 const SOCKET: &str = "/var/run/docker.sock";
 
+/// Reports a Traefik that can't reach the Docker API at the `endpoint` of its Swarm or Docker provider. Without that
+/// option, it uses the default socket.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(proxy) = proxy_of(service, stack) else { return };
     let Some(provider) = proxy.provider().or_else(|| proxy.container_provider()) else { return };
@@ -95,6 +97,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             check_socket(path, proxy, provider, service, context);
         }
         None if !endpoint.is_unknown() => report_no_scheme(proxy, endpoint, context),
+        // An address such as `tcp://socket:2375` may lead to a proxy that denies parts of the API.
         _ => check_socket_proxy(proxy, endpoint, stack, context),
     }
 }

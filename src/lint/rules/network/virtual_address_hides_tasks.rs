@@ -88,13 +88,16 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an address that gives its client one task at a time, although the client needs to tell the tasks apart. An
+/// example is a static Prometheus target `api:8080` for three replicas.
 fn check(stack: &Stack, context: &mut RuleContext) {
     for call in context.calls() {
+        // Without a common network, the caller reaches no task at all, which another rule reports.
         let Some(target) = call.target().filter(|it| it.shares_network == Some(true)) else {
             continue;
         };
-        let is_wanted = |it: &&Named<Service>| has_several_tasks(it, stack);
-        let Some(service) = target.service.find(stack).filter(is_wanted) else { continue };
+        let has_several = |it: &&Named<Service>| has_several_tasks(it, stack);
+        let Some(service) = target.service.find(stack).filter(has_several) else { continue };
         let Some(why) = why_tasks_are_hidden(call, target) else { continue };
 
         let name = call.host.strip_prefix(TASKS).unwrap_or(&call.host);
@@ -108,13 +111,16 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Says why a call does not see the single tasks, or returns `None` if it may.
+/// Says why a caller can't tell the tasks of the `target` service apart at the address in `call`, or returns `None` if
+/// it may be able to.
 fn why_tasks_are_hidden(call: &ServiceCall, target: &CallTarget) -> Option<&'static str> {
     Some(match target.answer {
         DnsAnswer::VirtualAddress => {
             "The name resolves to one virtual IP address, and each new connection goes to the \
              next task."
         }
+        // `tasks.NAME` and `endpoint_mode: dnsrr` give the addresses of all tasks. For scraping or sticky sessions,
+        // that only helps if the program uses them all, and looks them up again.
         DnsAnswer::Tasks if call.balancing != Balancing::Any && !follows_tasks(call) => {
             if call.source == CallSource::Config(ConfiguredProgram::Nginx) {
                 "nginx looks the name up only when it starts, and new tasks get new addresses."
@@ -130,6 +136,8 @@ fn why_tasks_are_hidden(call: &ServiceCall, target: &CallTarget) -> Option<&'sta
 fn impact(call: &ServiceCall, name: &str, service: &Named<Service>) -> Option<String> {
     let caller = backticked(&call.caller.service);
     let host = backticked(name);
+    // The tasks of an agent, such as a metrics exporter, each answer for their own node. That doesn't matter if the
+    // service calls itself, or if a setting such as `--providers.swarm.endpoint` asks about the whole swarm.
     let is_of_agent = || {
         call.is_connection()
             && call.own_service().is_none()
@@ -147,9 +155,11 @@ fn impact(call: &ServiceCall, name: &str, service: &Named<Service>) -> Option<St
     })
 }
 
+/// Says how the program that makes a `call` can reach each task of the service `name`.
 fn help(call: &ServiceCall, name: &str) -> String {
     let tasks = backticked(&format!("{TASKS}{name}"));
     match call.source {
+        // A caller that neither scrapes nor has sticky sessions is only reported as the client of a per-node agent.
         _ if call.balancing == Balancing::Any => {
             format!(
                 "use each address of {tasks}, or publish the port with `mode: host` and ask one node"

@@ -84,16 +84,20 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     }
 }
 
+/// Returns the nodes on which Swarm can place a service, but which have fewer CPUs than its limit, and so reject its
+/// tasks. Returns `None` if there are none.
 fn small_nodes<'a>(
     service: &Named<Service>,
     deployment: &StackOnCluster<'a>,
 ) -> Option<SmallNodes<'a>> {
     let resources = deployment.spec(service)?.task_template.resources.as_ref()?;
     let limit = resources.limits.as_ref()?.nano_cpus;
+    // Other rules report tasks that can't be placed at all. This also skips constraints that can't be checked.
     if first_obstacle(service, deployment).is_some() {
         return None;
     }
 
+    // Swarm ignores the limit when it chooses a node, but skips those that are too small for the reservation.
     let reserved = resources.reservations.as_ref().map_or(0, |it| it.nano_cpus);
     let mut nodes = nodes_matching_constraints(service, deployment.cluster);
     nodes.retain(|node| node.nano_cpus.as_ref().is_none_or(|cpus| cpus.value >= reserved));

@@ -99,11 +99,14 @@ struct Request {
 }
 
 impl Request {
+    /// Returns the fixed version of Docker's API that a service requests, if there is one. It is either built into a
+    /// known release of the program, as 1.24 is in Traefik 3.5, or set in `DOCKER_API_VERSION`.
     fn of(service: &Named<Service>, stack: &Stack) -> Option<Self> {
         let variable = service.environment.iter().find(|it| it.name.value == VARIABLE);
         let may_be_set = || variable.is_some() || has_unknown_variable(service);
         let fixed = recognized_image(service)
             .and_then(|known| Some((known, known.program().api(known.tag)?)));
+        // In some programs, such as Watchtower, the built-in version is only a default that the variable replaces.
         if let Some((known, api)) = fixed
             && (!api.is_default || !may_be_set())
         {
@@ -112,6 +115,7 @@ impl Request {
                 return None;
             }
 
+            // `before` is the first release without this fixed version.
             let help = match &api.before {
                 Some(release) => update_help(&known, release),
                 None => format!("set `{VARIABLE}` to `1.44`, which needs Docker 25"),
@@ -186,6 +190,7 @@ fn check_without_nodes(service: &Named<Service>, stack: &Stack, context: &mut Ru
     }
 }
 
+/// Reports a service that requests a version of Docker's API which one of the known nodes rejects as too old.
 fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let cluster = deployment.cluster;
     if cluster.nodes.is_empty() {
@@ -193,6 +198,7 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     }
     let Some(request) = Request::of(service, deployment.stack) else { return };
 
+    // A mounted socket leads to the node of the task. An address on the network is assumed to lead to a manager.
     let nodes = if has_socket(service) {
         nodes_matching_constraints(service, cluster)
     } else {
@@ -204,6 +210,7 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     if let Some(node) = refusing {
         request.report(service, &describe_node_engine(node), None, context);
     } else if nodes.iter().all(|it| it.engine.is_none()) {
+        // No node's version is known, so this only says which releases of Docker would reject it.
         request.report_for_any(service, context);
     }
 }

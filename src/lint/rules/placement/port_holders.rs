@@ -22,7 +22,10 @@ pub(super) struct PortHolder<'a> {
     spec: &'a ServiceSpec,
 }
 
-/// Returns the tasks of other services that keep a `pending` service off a node which would otherwise accept it.
+/// Returns the tasks of other services that hold a host-mode port which the `pending` service needs.
+///
+/// `verdicts` are the groups of nodes that reject the service, with their reasons. Only nodes that lack nothing but
+/// ports count, because freeing a port wouldn't help on the others.
 pub(super) fn port_holders<'a>(
     schedule: &Schedule<'a>,
     pending: &Scheduled,

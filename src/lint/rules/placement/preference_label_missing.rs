@@ -67,7 +67,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a placement preference such as `spread: node.labels.rack` if no node has that label.
 fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
+    // Nodes that come from the table of `docker node ls` have no labels, whatever the real ones have.
     if deployment.stack.context.inventory.reported.is_node_table {
         return;
     }

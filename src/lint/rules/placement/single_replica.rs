@@ -55,8 +55,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a service with a published port that has only one replica, and could probably run more.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    // With only fixed ports in host mode, clients use one node's address, so a replica elsewhere wouldn't help.
     let routed = service.ports.iter().any(|it| host_port(it).is_none());
+    // A second replica of a database, or of a service with a writable volume, could split or corrupt its data.
     let stateful = recognized_image(service)
         .is_some_and(|it| it.product.single_writer || it.is_stateful())
         || !service.volumes.iter().all(|it| is_true(&it.read_only));

@@ -110,7 +110,11 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     check_node_addresses(deployment, &all, context);
 }
 
-/// Returns the overlaps of the new subnets. Of two new ones, that of a script or else the later one has the conflict.
+/// Returns the networks that each subnet overlaps, by its index in `all`. Only subnets that the deploy creates get an
+/// entry.
+///
+/// Each overlap is reported once. If both subnets are new, it is at the one that a script creates, or else at the one
+/// that is written later.
 fn conflicts(deployment: &StackOnCluster, all: &[DeclaredSubnet]) -> Conflicts {
     let subnets: Vec<Subnet> = all.iter().map(|it| it.subnet).collect();
     let mut conflicts = with_other_stacks(deployment, all);
@@ -118,7 +122,7 @@ fn conflicts(deployment: &StackOnCluster, all: &[DeclaredSubnet]) -> Conflicts {
         let rank = |it: usize| (all[it].is_new, all[it].command.is_some(), all[it].place.span);
         let (at, with) =
             if rank(one) > rank(other) { (one, &all[other]) } else { (other, &all[one]) };
-        // The deploy cannot change networks that both exist.
+        // Only overlaps between different networks count. If both exist already, the deploy cannot change them.
         if all[at].network != with.network && all[at].is_new {
             conflicts
                 .entry(at)
@@ -129,6 +133,7 @@ fn conflicts(deployment: &StackOnCluster, all: &[DeclaredSubnet]) -> Conflicts {
     conflicts
 }
 
+/// Reports each subnet that overlaps other networks. `conflicts` has their names and locations, by its index in `all`.
 fn report_conflicts(all: &[DeclaredSubnet], conflicts: Conflicts, context: &mut RuleContext) {
     for (at, others) in conflicts {
         let Some((first, span)) = others.first() else { continue };
@@ -137,6 +142,7 @@ fn report_conflicts(all: &[DeclaredSubnet], conflicts: Conflicts, context: &mut 
             count => format!("the subnets of {first} and {} more", count - 1),
         };
         let message = format!("the subnet of {} overlaps {which}", backticked(&all[at].network));
+        // If a script's `docker network create` is allowed to fail, the network may exist with another subnet.
         let may_not_be_created = all[at].command.as_ref().is_some_and(|it| !it.is_certain);
         let finding = context
             .draft()
@@ -198,19 +204,22 @@ fn with_other_stacks(deployment: &StackOnCluster, declared: &[DeclaredSubnet]) -
     conflicts
 }
 
-/// Names the networks of other stacks on the same nodes that overlap `subnet`, except the `declared` ones.
+/// Names the networks of other stacks on the same nodes that overlap `subnet`. It leaves out the `declared` networks,
+/// which the caller compares with each other.
 fn overlapping_networks(
     subnet: Subnet,
     declared: &[DeclaredSubnet],
     deployment: &StackOnCluster,
 ) -> Vec<String> {
-    // Two subnets overlap only if one encloses the other.
+    // Two subnets overlap only if one encloses the other. So look up the stacks that create an enclosing subnet, or a
+    // part of this one.
     let keys = subnet.enclosing().map(Created::Exactly).chain([Created::Within(subnet)]);
     let stacks = keys.flat_map(|it| deployment.stack.neighborhood().stacks(it));
 
     let mut seen = BTreeSet::new();
     let mut names = Vec::new();
     for (stack, tie) in stacks {
+        // Skip a stack that isn't certain to share the nodes, and one that an earlier key has found.
         if tie != SameSwarmEvidence::Nodes || !seen.insert(&raw const *stack) {
             continue;
         }

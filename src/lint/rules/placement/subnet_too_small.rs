@@ -89,8 +89,9 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports the subnets that are too small for the fewest addresses that their services can need.
+/// Reports the subnets that would have too few IP addresses for their services even on a single node.
 fn check_on_any_swarm(stack: &Stack, context: &mut RuleContext) {
+    // With known nodes, `check` counts the addresses exactly.
     if matches!(stack.context.nodes, SwarmNodes::Known { .. }) {
         return;
     }
@@ -166,13 +167,14 @@ fn fewest_addresses(network: &str, stack: &Stack) -> Addresses {
 /// Reports the networks whose subnet has too few IP addresses for their tasks, services and nodes. A task without an
 /// address never starts.
 ///
-/// A network `is_exhausted` if it is too small even without an update. It is milder if only the `surge` doesn't fit:
-/// the extra addresses that are needed while the stack is updated.
+/// That includes the extra addresses for the tasks that an update replaces.
 fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(usage) = context.simulation.map(SimulationView::addresses) else { return };
     let StackOnCluster { stack, specs, cluster, .. } = *deployment;
 
     for mut network in usage.around(specs.services.values(), specs, cluster) {
+        // A script or another stack may create an external network. Otherwise, `network.size` stays Docker's default,
+        // and the finding says that it assumes so.
         let known_size = if network.has_unknown_subnet(specs) {
             size_in_scripts(&network.name, stack).or_else(|| size_in_neighbor(&network, stack))
         } else {
@@ -180,9 +182,9 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
         };
         network.size = known_size.or(network.size);
 
-        // This includes the exhausted networks.
+        // A network that is too small even without an update is short in an update too.
         if network.is_short_in_update()
-            && let Some(place) = place(&network.name, deployment)
+            && let Some(place) = report_location(&network.name, deployment)
         {
             report_shortage(&network, known_size.is_none(), place, context);
         }
@@ -233,9 +235,9 @@ fn explain(finding: &mut Finding<Stated>, needs: &Addresses) {
     finding.help(SuggestedAction::EditNetwork.help_with_caveats("use a larger subnet"));
 }
 
-/// Returns the location of the network's subnet or declaration, or else of the first service that
-/// uses it.
-fn place(name: &str, deployment: &StackOnCluster) -> Option<ValueLocation> {
+/// Returns where to report the network that has this `name` in the swarm: at its subnet, its declaration, or else the
+/// first service that uses it.
+fn report_location(name: &str, deployment: &StackOnCluster) -> Option<ValueLocation> {
     let stack = deployment.stack;
     let network = stack.networks.iter().find(|it| real_name(it, deployment) == name);
     let subnet = network
@@ -248,6 +250,7 @@ fn place(name: &str, deployment: &StackOnCluster) -> Option<ValueLocation> {
         })
     };
     let service = stack.services.iter().find(|it| joins(&it.name.value));
+    // No service names the network `ingress`. It is joined by publishing a port.
     let service = service.or_else(|| stack.services.iter().find(|it| !it.ports.is_empty()));
     subnet.or_else(|| network.map(|it| it.name.place)).or_else(|| service.map(|it| it.name.place))
 }

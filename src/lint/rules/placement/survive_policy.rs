@@ -174,21 +174,24 @@ fn dependent_service<'a>(
     deployment.stack.service(key)
 }
 
-/// Returns the service of this stack at which to report a task.
+/// Returns the service of this stack at which to report a task that doesn't survive the failure of its node. That is
+/// the task's own service, or one that may take the room that the task needs.
 fn responsible_service<'a>(
     moved: &DisplacedTask,
     plan: &Plan,
     deployment: &StackOnCluster<'a>,
 ) -> Option<&'a Named<Service>> {
     let planned = &plan.services[moved.service];
+    // Only the services of this stack have a key.
     if let Some(key) = planned.key {
         return deployment.stack.service(key);
     }
 
-    // The task of another stack can lack the room that this stack reserves.
-    let is_deployed_with = matches!(moved.outcome, Outcome::Pending(..))
+    // A pending task of another stack can lack the room that this stack reserves. That counts for a stack that is
+    // planned together with this one, but not for a service that the inventory lists as running.
+    let may_compete = matches!(moved.outcome, Outcome::Pending(..))
         && deployment.cluster.service(planned.name).is_none();
-    if !is_deployed_with {
+    if !may_compete {
         return None;
     }
     let competitor = plan.services.iter().filter(|it| reserves(it.spec)).find_map(|it| it.key)?;

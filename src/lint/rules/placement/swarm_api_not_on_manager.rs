@@ -70,12 +70,14 @@ pub fn needs_manager(service: &Named<Service>) -> bool {
     let mounted = service.volumes.iter().any(|it| socket(text(it.source.as_ref())));
 
     let words = execution::command_words(service);
+    // These options make Traefik read the services of the swarm.
     let asks_swarm = words.iter().any(|word| {
         let option = word.value.to_lowercase();
         option.starts_with("--providers.swarm") || option.contains("docker.swarmmode=true")
     });
     // With a `tcp://` address, Portainer queries its agents instead of the local socket.
     let asks_others = words.iter().any(|it| it.value.contains("tcp://"));
+    // Some known programs need a manager by default, but an option that we cannot see may point them elsewhere.
     let asks_own =
         has_role(name, Role::ManagerClient) && !asks_others && !has_unknown_option(service);
     mounted && (asks_own || asks_swarm || exposes_manager_endpoints(name, service))

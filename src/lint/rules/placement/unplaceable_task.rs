@@ -315,7 +315,10 @@ fn common_shortage(verdicts: &[Reason], holders: &[PortHolder]) -> Option<String
     able.iter().all(|it| only_lack(it, node, holders).as_ref() == Some(&first)).then_some(first)
 }
 
-/// Describes the resource that some nodes lack, if it is only one. `node` is the subject of the sentence.
+/// Describes why the group of nodes in `verdict` rejects a task, if they lack only CPUs, only memory or only one port.
+///
+/// `node` is "no node" or "no suitable node", as in "no node has 2 CPUs free". `holders` are the tasks of other
+/// services that have the host ports.
 fn only_lack(verdict: &Reason, node: &str, holders: &[PortHolder]) -> Option<String> {
     let lacks: Vec<_> = verdict.refusals.iter().flat_map(|it| &it.lacks).collect();
     match lacks[..] {

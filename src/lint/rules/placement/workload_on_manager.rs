@@ -52,9 +52,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the constraint `node.role == manager` on a service that doesn't appear to use the Docker API.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let mut sources = service.volumes.iter().filter_map(|it| it.source.as_ref());
-    // Proxies and tools of the swarm ask the manager, perhaps over a network.
+    // A mount such as `/var/run/docker.sock` suggests that the service needs the API of a manager.
     if sources.any(|it| it.value.contains("docker")) {
         return;
     }

@@ -88,19 +88,25 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Finds the ports that the running stack publishes and the deploy closes, and reports those that are still in use.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
     for (name, old) in diff.running.services_of(diff.name) {
+        // The running service `shop_web` has the key `web` in the stack `shop`.
         let service = name.get(diff.name.len() + 1..).and_then(|it| stack.service(it));
-        // A service that has only left the file keeps its ports.
-        if diff.left.iter().any(|it| it.name == name)
-            || service.is_some_and(|it| attached_network_keys(it).contains(&"host"))
-        {
+        // Without `--prune`, a service that is removed from the file keeps running with its ports.
+        if diff.left.iter().any(|it| it.name == name) {
+            continue;
+        }
+        // On the `host` network, a program opens ports on its node without publishing them.
+        if service.is_some_and(|it| attached_network_keys(it).contains(&"host")) {
             continue;
         }
 
         let ports = old.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
+        // With 0, Swarm has chosen the number, so the files cannot rely on it.
         for port in ports.filter(|it| it.published_port > 0) {
+            // The port may also move to another service of the stack.
             let stays_open =
                 service.into_iter().chain(&stack.services).any(|it| may_publish(it, port));
             if !stays_open {

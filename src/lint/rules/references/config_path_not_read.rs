@@ -64,12 +64,15 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a config or secret at a path that a well-known image doesn't read, such as a `redis.conf` that the command
+/// doesn't name.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(image) = resolved_image_text(service) else { return };
     let configs = service.configs.iter().map(|it| (it, config_path(it)));
     let secrets = service.secrets.iter().map(|it| (it, secret_path(it)));
     for (reference, target) in configs.chain(secrets) {
         let at = reference.target.as_ref().map_or(reference.place, |it| it.place);
+        // A path with an unknown variable may be right, and a command or a variable can point the program at any path.
         if at.is_unset() || is_named(service, &target) {
             continue;
         }
@@ -176,8 +179,10 @@ fn may_hold_path(name: &str) -> bool {
     WORDS.iter().any(|it| name.contains(it))
 }
 
-/// Whether another file of the service, which the program does read, can include the file.
+/// Whether the file at `target`, which the image doesn't read by itself, may be included by another mounted file that
+/// it does read. `reason` is what the image would need in order to read `target` directly.
 fn may_be_included(service: &Service, target: &str, reason: ConfigRemedy, stack: &Stack) -> bool {
+    // A mount whose target has an unknown variable may be the main config file.
     if has_unknown_target(service) {
         return true;
     }
@@ -189,10 +194,14 @@ fn may_be_included(service: &Service, target: &str, reason: ConfigRemedy, stack:
     let mut others = files.chain(mounts).filter(|it| it != target);
 
     match reason {
+        // The image reads one `usual` path. Another mount may supply that file, or the one that the command names
+        // instead.
         ConfigRemedy::Path(usual) => others.any(|it| {
             it == usual || is_settings_in_command(&it, service) || holds_settings(&it, service)
         }),
+        // The image only reads a file that the command names.
         ConfigRemedy::Command => others.any(|it| is_settings_in_command(&it, service)),
+        // The image reads the files in a directory that have a certain extension, and those can load others.
         ConfigRemedy::End(_) => {
             let (directory, name) = target.rsplit_once('/').unwrap_or_default();
             let is_mentioned =

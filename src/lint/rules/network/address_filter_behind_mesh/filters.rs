@@ -51,19 +51,26 @@ fn matches<'a>(words: impl IntoIterator<Item = &'a str>) -> Option<MatchedClient
     words.into_iter().filter_map(judge_range).max()
 }
 
-/// Like [`matches()`], for one address or subnet.
+/// Says which clients one address or subnet in a proxy's IP filter matches behind the routing mesh, where each client
+/// has an address such as 10.0.0.2 (`MESH`).
+///
+/// Returns `None` if `word` is no address, or if it isn't meant to tell outside clients apart.
 fn judge_range(word: &str) -> Option<MatchedClients> {
+    // This is Caddy's shorthand for all private networks, including `10.0.0.0/8`.
     if word == "private_ranges" {
         return Some(MatchedClients::Everyone);
     }
 
     let range = Address::read(word)?.network();
     match range.addr() {
+        // `0.0.0.0/0` is meant to match everyone, and loopback traffic doesn't pass the mesh.
         address if range.prefix_len() == 0 || address.is_loopback() => None,
         _ if range.contains(&MESH) => {
-            // Whoever names the ingress network alone knows about it.
+            // The default ingress network is `10.0.0.0/24`. A filter for no more than that is deliberate, whereas
+            // `10.0.0.0/8` includes it by accident.
             (range.prefix_len() < 24).then_some(MatchedClients::Everyone)
         }
+        // Docker's overlay and bridge networks get such addresses by default, so these are probably other containers.
         IpAddr::V4(it) if matches!(it.octets(), [10, 0, ..] | [172, 16..32, ..]) => None,
         _ => Some(MatchedClients::Nobody),
     }
@@ -138,11 +145,14 @@ fn is_filter(words: &[&str], file: &ProxyConfigFile, reads_header: bool) -> bool
     }
 }
 
-/// Returns the allow lists among the wanted definitions that something uses.
+/// Returns the IP allow lists of the Traefik in `view` that compare the address of the routing mesh instead of the
+/// client's. `is_wanted` selects the middlewares by their origin, such as labels or files.
 fn of_traefik(
     view: &ProxyView,
     is_wanted: fn(&TraefikDefinition) -> bool,
 ) -> Vec<AddressFilter<'_>> {
+    // With the PROXY protocol, Traefik learns the real addresses. Options that we cannot see (`is_open`) may turn it
+    // on.
     let sees_mesh = view.proxy().is_some_and(|proxy| {
         !proxy.is_open
             && !proxy.options.below("entrypoints").iter().any(|it| it.has("proxyprotocol"))
@@ -151,9 +161,11 @@ fn of_traefik(
         return Vec::new();
     }
 
+    // The names of the middlewares in use are collected only once there is an allow list.
     let mut applied = None;
     let mut filters = Vec::new();
     for TraefikDefinition { object, .. } in view.definitions().filter(is_wanted) {
+        // Skip a middleware that may have further keys, such as `ipstrategy`, and one that nothing uses.
         if !object.is_open
             && let Some(filter) = allow_list(object.node)
             && applied.get_or_insert_with(|| view.applied_middlewares()).contains(object.name())
@@ -164,10 +176,12 @@ fn of_traefik(
     filters
 }
 
-/// Returns the filter of a middleware that allows clients by the address of their connection.
+/// Returns the filter of a Traefik middleware that allows clients by the address of their connection, as with
+/// `ipallowlist.sourcerange=10.0.0.0/8`. Returns `None` if the routing mesh doesn't affect it.
 fn allow_list(middleware: &TraefikNode) -> Option<AddressFilter<'_>> {
     let kind = ["ipallowlist", "ipwhitelist"].iter().find_map(|it| middleware.child(it))?;
     let list = kind.child("sourcerange").filter(|it| !it.is_unknown())?;
+    // With `ipstrategy`, Traefik can take the address from `X-Forwarded-For` instead.
     if kind.has("ipstrategy") {
         return None;
     }
@@ -177,8 +191,10 @@ fn allow_list(middleware: &TraefikNode) -> Option<AddressFilter<'_>> {
         .into_iter()
         .enumerate()
         .filter_map(|(at, range)| Some((matches([range])?, at)));
+    // One range that matches everyone decides for the whole list. Otherwise, point at the first that matches nobody.
     let (matches, item) = judged.min_by_key(|(matches, _)| *matches != MatchedClients::Everyone)?;
 
+    // Only a list in one of Traefik's files has a line of its own. For a label, `place` is enough.
     let line = list
         .value_at
         .file()
@@ -201,11 +217,13 @@ pub(super) fn of_traefik_files<'a>(
         .map_or_default(|view| of_traefik(view, |it| it.entry.is_none()))
 }
 
-/// Returns the `remote_ip` matchers in the labels of a stack.
+/// Returns the IP filters in the stack's labels for `caddy-docker-proxy` that the routing mesh breaks, such as
+/// `caddy.@office.remote_ip: 203.0.113.0/24`.
 pub(super) fn of_caddy_labels<'a>(stack: &Stack) -> Vec<AddressFilter<'a>> {
     let labels = stack.services.iter().flat_map(|it| &it.deploy).flat_map(|it| &it.labels);
     let labels =
         labels.filter(|it| caddy::is_label(&it.name) && !FieldValue::of(&it.name).is_unknown());
+    // With the PROXY protocol, Caddy learns the real addresses of the clients.
     if labels.clone().any(|it| it.name.contains("proxy_protocol")) {
         return Vec::new();
     }
@@ -213,6 +231,7 @@ pub(super) fn of_caddy_labels<'a>(stack: &Stack) -> Vec<AddressFilter<'a>> {
     let filters = labels.filter_map(|label| {
         let value = known_items([&label.value]).next()?;
         let is_filter = label.name.ends_with("remote_ip") || value.contains("remote_ip ");
+        // `remote_ip forwarded` takes the address from a header.
         if !is_filter || value.contains("forwarded") {
             return None;
         }

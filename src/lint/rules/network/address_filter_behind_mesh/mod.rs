@@ -83,7 +83,10 @@ pub(crate) const RULE: Rule = Rule {
 /// The ports of the dashboard of Traefik and of the admin API of Caddy.
 const ADMIN_PORTS: &[u32] = &[2019, 8080];
 
-/// Returns the filters in the labels for Traefik and Caddy, where only one proxy can read them.
+/// Returns the IP filters in the stack's Traefik and Caddy labels, each with the proxy that applies them.
+///
+/// If the swarm has several proxies of one kind, their labels are skipped, because the findings depend on the ports of
+/// the one that applies them.
 fn label_filters(stack: &Stack) -> Vec<(PeerService<'_>, Vec<AddressFilter<'_>>)> {
     let mut of_labels = Vec::new();
     if let [proxy] = PeerService::find(stack, ProxyKind::Traefik)[..] {

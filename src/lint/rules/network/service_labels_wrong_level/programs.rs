@@ -17,16 +17,19 @@ const READERS: &[(&str, &str)] = &[
     ("gantry.", "`gantry`"),
 ];
 
+/// Reports labels such as `swarm.cronjob.schedule` under `labels`. Those go to the containers, but their tool reads the
+/// labels of the service.
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for (prefix, program) in READERS {
         let starts = |it: &&Named<Text>| it.name.value.starts_with(prefix);
-        let seen = service
+        // If `deploy.labels` has labels for the tool too, the tool does see the service.
+        let may_have_service_label = service
             .deploy
             .iter()
             .flat_map(|it| &it.labels)
             .any(|it| starts(&it) || could_start_with(&it.name, prefix));
 
-        if !seen && let Some(first) = service.labels.iter().find(starts) {
+        if !may_have_service_label && let Some(first) = service.labels.iter().find(starts) {
             let patch = labels_to_deploy(context, service, |it| it.starts_with(prefix));
             let message =
                 format!("{program} ignores labels under `labels`; it reads `deploy.labels`");

@@ -8,10 +8,13 @@ use crate::behavior::traefik::labels_of;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 
+/// Reports the label `loadbalancer.sticky=true`, which has no effect without `sticky.cookie`. That only matters if the
+/// service has several tasks.
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if !has_several_tasks(service, stack) {
         return;
     }
+    // A label with an unknown name (`is_open`) may set the cookie, and `traefik.enable=false` turns all labels off.
     let Some(labels) = labels_of(service, stack).filter(|it| !it.is_open && !it.is_off()) else {
         return;
     };
@@ -24,6 +27,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
             );
             context
                 .draft()
+                // Unlike with most invalid values, the route still works.
                 .downgrade_to(Severity::Warning)
                 .with_failure_scope(FailureScope::Nothing)
                 .report(sticky.name_at.place, message)

@@ -9,6 +9,8 @@ use crate::behavior::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::placement::constraint_unsatisfiable::pattern::has_wildcard;
 
+/// Reports a constraint such as `node.ip == db-1`, whose value is neither an IP address nor a subnet. No node can match
+/// it (`is_hopeless`).
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for parsed in parsed_constraints(service) {
         let value = &parsed.constraint.value;

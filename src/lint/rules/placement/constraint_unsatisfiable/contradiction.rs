@@ -8,9 +8,11 @@ use crate::behavior::constraints::{ParsedConstraint, parsed_constraints};
 use crate::behavior::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
 
+/// Reports a constraint that contradicts an earlier one, as `node.role == worker` does after `node.role == manager`.
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let all = parsed_constraints(service);
     for (at, second) in all.iter().enumerate() {
+        // Comparing all pairs takes quadratic time, so only a limited number of earlier constraints is taken.
         let mut earlier = stack.context.exceeded_limits.take(Limit::Constraints, &all[..at]);
         let Some(first) = earlier.find(|first| contradict(first, second)) else { continue };
 

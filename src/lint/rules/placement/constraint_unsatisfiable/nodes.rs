@@ -53,6 +53,8 @@ pub(super) fn check(
     }
 }
 
+/// Picks the constraint to blame if no ready node matches all `constraints`, and collects the facts for its finding.
+/// That is the first one that no ready node matches even alone, if there is one.
 fn find_culprit<'a>(
     constraints: &'a [ParsedConstraint<'a>],
     cluster: &'a Cluster,

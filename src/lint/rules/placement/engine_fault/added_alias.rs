@@ -13,6 +13,10 @@ use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::placement::placing::ready_nodes;
 use crate::rules::shared::engines::{UPDATES_ALIASES_SINCE, describe_node_engine, version};
 
+/// Reports an update that adds a network alias which will not resolve.
+///
+/// Docker before 29.5 registers the aliases of a service only with its first task, so a new one is lost if an old task
+/// keeps running during the update.
 pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(engine) = affected_engine(deployment) else { return };
     for update in ServiceUpdate::all(diff, deployment.stack) {
@@ -45,6 +49,7 @@ pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut Rule
         let restart = "deploy it once with `replicas: 0`, which stops it until the next deploy";
         finding.help(
             Help::from(format!("call {name} by a name that it already has"))
+                // A global service has no `replicas`.
                 .or_maybe((!service.is_global()).then_some(restart))
                 .or(SuggestedAction::UpdateDocker
                     .help_with_caveats("first update Docker to 29.5 or newer")),
