@@ -38,8 +38,11 @@ struct Boundary {
 
 static BOUNDARY: OnceLock<Boundary> = OnceLock::new();
 
-/// Sets the boundary to the repository of the current directory. Without one, uses the checkout of a CI job
-/// or the repository of the first named stack. If there is none of these, no file is outside.
+/// Sets the *boundary*: the directory outside of which files are still read, but never printed or fixed, because a pull
+/// request can name any file. `named` supplies the paths on the command line, which are exempt.
+///
+/// That directory is the repository around the current one. Without a repository, it is the checkout of a CI job, or
+/// the repository of the first named stack. If there is none of these, no file is outside.
 pub fn enforce(named: fn() -> NamedPaths) {
     let repository =
         |path: &Path| Some(git::root_of(&normalize_path(&absolute(path).ok()?))?.to_owned());
@@ -92,14 +95,16 @@ impl Boundary {
         !name.eq_ignore_ascii_case(".git") && self.has_directory(directory)
     }
 
-    /// Resolves a directory only once, because that takes a system call for each of its components.
+    /// Whether a directory is in the repository once its links are resolved, and is not in `.git`. The answer is
+    /// cached, because resolving a path takes a system call for each of its components.
     fn has_directory(&self, directory: &Path) -> bool {
         let directories = || self.directories.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(known) = directories().get(directory.as_os_str()) {
             return *known;
         }
 
-        // Other systems have further names for `.git`, such as `GIT~1`.
+        // As a shortcut, a directory that is no link is inside if its parent is, which can't apply to the root. That is
+        // safe only on Linux, because other systems have further names for `.git`, such as `GIT~1`.
         let is_plain_subdirectory = cfg!(target_os = "linux")
             && directory != self.root
             && fs::symlink_metadata(directory).is_ok_and(|it| it.is_dir())

@@ -6,8 +6,11 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::Files;
 
-/// Returns the files at or below an absolute path that the `new` tree changes or removes since the commit `old`, and
-/// then those that it adds. Links and ignored files are not added. If the commit has nothing there, `new` is not searched.
+/// Returns the files at or below an absolute `path`, such as the source of a bind mount, that differ between the commit
+/// `old` and the tree `new`.
+///
+/// Changed and removed files come first, and then added ones, except for links and ignored files. If the commit has no
+/// file there, the result is empty.
 pub(crate) fn changes_below(
     path: &Path,
     old: &dyn Files,
@@ -18,6 +21,7 @@ pub(crate) fn changes_below(
 
     let candidates = old.possibly_changed(path).into_iter();
     let edited = candidates.filter(|file| match (old.read(file), new.read_hint(file)) {
+        // Neither version can be read, as for a very large file. Git may still know that it has changed.
         (Err(_), Err(_)) => old.hides_change(file),
         (before, after) => before.ok() != after.ok(),
     });
@@ -48,6 +52,8 @@ impl AddedFiles<'_> {
 impl Iterator for AddedFiles<'_> {
     type Item = PathBuf;
 
+    /// Searches depth-first for the next file that the commit lacks. `skips` leaves out committed files, links, `.git`
+    /// and ignored paths.
     fn next(&mut self) -> Option<PathBuf> {
         while let Some(path) = self.pending.pop() {
             if self.skips(&path) {
@@ -58,10 +64,11 @@ impl Iterator for AddedFiles<'_> {
                 return Some(path);
             }
 
-            // A directory with its own `.git` is another repository.
+            // `pending` is a stack, so reversing the entries visits them in sorted order.
             let names = self.tree.file_names(&path);
             let entries = names.iter().rev().map(|name| path.join(name.trim_end_matches('/')));
             let uncommitted = entries.filter(|entry| !self.committed.contains(entry));
+            // A directory with its own `.git` is another repository.
             self.pending.extend(uncommitted.filter(|entry| !entry.join(".git").exists()));
         }
         None

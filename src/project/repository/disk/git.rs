@@ -180,7 +180,7 @@ fn starts_with(path: &Path, expected: &[u8]) -> bool {
 /// Returns a command that runs Git in the repository at `root`, without input or error output.
 pub(super) fn command(root: &Path) -> Command {
     let mut git = Command::new("git");
-    // A file system monitor is a program that the repository's configuration names.
+    // Turn off the file system monitor, because it is a program that an untrusted repository's configuration can name.
     git.arg("-C")
         .arg(root)
         .args(["-c", "core.fsmonitor="])
@@ -190,6 +190,7 @@ pub(super) fn command(root: &Path) -> Command {
     for mode in ["GLOB", "ICASE", "LITERAL", "NOGLOB"] {
         git.env_remove(format!("GIT_{mode}_PATHSPECS"));
     }
+    // A hook inherits these variables for its own repository, but `root` can be another one, such as a submodule.
     if let Some(index) = index(root) {
         git.env("GIT_INDEX_FILE", index).env_remove("GIT_DIR").env_remove("GIT_WORK_TREE");
     }
@@ -311,20 +312,25 @@ pub(super) fn is_of_linked_work_tree(git: &Path) -> bool {
     git.join("commondir").exists()
 }
 
+/// Asks Git for one `part` of the files that the repository at `root` tracks. `stamp` is stored with the list, to tell
+/// later whether the index has changed.
 fn ls_files(root: &Path, part: Part, stamp: Stamp) -> Tracked {
-    const UNFILTERED: [&str; 3] =
+    // These pathspecs exclude the files without a `filter` attribute, and those of Git LFS, which does not encrypt.
+    const ONLY_FILTERED: [&str; 3] =
         [":(exclude,attr:!filter)", ":(exclude,attr:-filter)", ":(exclude,attr:filter=lfs)"];
     let args: &[&str] = match part {
         Part::All => &["--stage"],
-        Part::Filtered => &UNFILTERED,
+        Part::Filtered => &ONLY_FILTERED,
         Part::Skipped => &["-t"],
     };
     let output = git_process::output(command(root).args(["ls-files", "-z"]).args(args)).ok();
 
     let lines = output.iter().flat_map(|listing| listing.stdout.split(|byte| *byte == 0));
     let paths = lines.filter_map(|line| match part {
+        // `--stage` prints the mode, the hash and the stage, and then the path after a tab.
         Part::All => line.splitn(2, |it| *it == b'\t').nth(1),
         Part::Filtered => Some(line),
+        // `-t` gives the tag `S` to a file with `skip-worktree`, such as one outside a sparse checkout.
         Part::Skipped => line.strip_prefix(b"S "),
     });
     let mut paths: Vec<_> = paths.map(<[u8]>::to_vec).collect();

@@ -29,13 +29,16 @@ impl Head {
             || git::folder(directory).is_some_and(|it| git::is_of_linked_work_tree(&it))
     }
 
-    /// Returns the current fingerprint of the repository at `root`.
+    /// Returns a fingerprint of the repository at `root` that changes with each commit or checkout. It reads only Git's
+    /// files, and starts no process.
     pub fn of(root: &Path) -> Self {
         let Some(folder) = git::folder(root) else { return Self::default() };
         let text = read_regular(&folder.join("HEAD")).unwrap_or_default();
         let common = git::common_folder(&folder);
         let branch = str::from_utf8(&text).ok().and_then(|it| it.trim_end().strip_prefix("ref: "));
 
+        // A commit does not change `ref: refs/heads/main` in `HEAD`. So watch the reflog too, and each place where Git
+        // can store the branch: `packed-refs`, a reftable, and the branch's own file.
         let mut files = vec![
             folder.join("logs/HEAD"),
             common.join("packed-refs"),
@@ -43,10 +46,10 @@ impl Head {
         ];
         files.extend(branch.map(|it| common.join(it)));
 
-        let written = |it: &PathBuf| {
+        let time_and_size = |it: &PathBuf| {
             let metadata = fs::metadata(it).ok()?;
             Some((metadata.modified().ok(), metadata.len()))
         };
-        Self { files: files.iter().map(written).collect(), text }
+        Self { files: files.iter().map(time_and_size).collect(), text }
     }
 }

@@ -285,11 +285,11 @@ pub fn split_range(name: &str) -> [&str; 2] {
     [start, end].map(|it| if it.is_empty() { "HEAD" } else { it })
 }
 
-/// Returns the start of a range, or a revision itself.
+/// Returns the revision to compare the work tree with: `main` for both `main` and `main...feature`.
 ///
 /// # Errors
 ///
-/// If the range ends at a commit that is not checked out.
+/// If the range ends at a commit that is not checked out, because the work tree takes the place of that end.
 pub fn start_of_range<'a>(root: &Path, name: &'a str) -> Result<&'a str, String> {
     let [start, end] = split_range(name);
     if end == "HEAD" {
@@ -329,15 +329,17 @@ pub fn similar_branch(root: &Path, name: &str) -> Option<String> {
     default.or_else(|| rules::near(name, branches.lines())).map(str::to_owned)
 }
 
-/// Returns the last commits that the next commit shares with a revision. There is at least one.
+/// Returns the merge bases of the revision `name` and the commit that `git commit` would make next. During a merge,
+/// that commit has further parents besides `HEAD`. The result is never empty.
 ///
 /// # Errors
 ///
-/// If there is none. The message has the cause and the command that helps.
+/// If there is no merge base. The message has the cause and the command that helps.
 pub fn merge_bases(root: &Path, name: &str) -> Result<Vec<String>, String> {
     let name = start_of_range(root, name)?;
     let commit = commit_of(root, name).ok_or_else(|| why_unknown(root, name))?;
     let parents = parents(root);
+    // `HEAD` stands for all that is committed already, which includes the branches that are being merged.
     if name == "HEAD" {
         return Ok(parents);
     }

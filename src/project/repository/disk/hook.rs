@@ -35,24 +35,26 @@ pub enum HookFolder {
 }
 
 impl CommitHook {
-    /// Asks Git about the repository around a `directory`. All its work trees share one hook, unless `core.hooksPath`
-    /// is relative.
+    /// Finds the `pre-commit` hook of the repository around a `directory`. All its work trees share one hook, unless
+    /// `core.hooksPath` is relative.
     ///
     /// # Errors
     ///
     /// If Git finds no work tree. The message is Git's reason.
     pub fn locate(directory: &Path) -> Result<Self, String> {
         const ROOT: [&str; 2] = ["rev-parse", "--show-toplevel"];
+        // Unlike `answer` below, `run` reports why Git fails.
         git::run(directory, &ROOT)?;
-        let ask = |place: &Path, args: &[&str]| {
+        let ask_path = |place: &Path, args: &[&str]| {
             let answer = git::answer(place, args).filter(|it| !it.is_empty());
             answer.map(|it| normalize_path(&place.join(it))).ok_or("Git finds no work tree")
         };
-        let root = ask(directory, &ROOT)?;
-        let path = ask(&root, &["rev-parse", "--git-path", "hooks/pre-commit"])?;
-        let git_folder = ask(&root, &["rev-parse", "--git-common-dir"])?;
+        let root = ask_path(directory, &ROOT)?;
+        let path = ask_path(&root, &["rev-parse", "--git-path", "hooks/pre-commit"])?;
+        let git_folder = ask_path(&root, &["rev-parse", "--git-common-dir"])?;
 
         let setting = git::answer(&root, &["config", "--get", "core.hooksPath"]);
+        // An empty `core.hooksPath` names no folder that could hold a hook.
         let folder = match path.parent() {
             Some(folder) if setting.as_deref() != Some("") => classify(folder, &root, &git_folder),
             _ => HookFolder::Unusable,
@@ -132,8 +134,11 @@ impl PathEntry {
     }
 }
 
-/// Follows links, because some teams make `.git/hooks` a link to a committed folder.
+/// Decides who else would get a hook that is created in `folder`: nobody, every clone, or other repositories. Links are
+/// followed, because some teams make `.git/hooks` a link to a committed folder.
 fn classify(folder: &Path, root: &Path, git_folder: &Path) -> HookFolder {
+    // The folder need not exist yet, so resolve its nearest existing ancestor. If that is no directory, as with
+    // `core.hooksPath=/dev/null`, no hook can be created there.
     let existing = folder.ancestors().find(|it| it.symlink_metadata().is_ok());
     let Some(existing) = existing.filter(|it| it.is_dir()) else { return HookFolder::Unusable };
 
@@ -144,6 +149,7 @@ fn classify(folder: &Path, root: &Path, git_folder: &Path) -> HookFolder {
     }
     let Ok(inside) = target.strip_prefix(real(root)) else { return HookFolder::Outside };
 
+    // A folder in the work tree is private only if Git confirms that it tracks nothing there.
     let pattern = format!(":(literal)./{}", inside.display());
     match git::answer(root, &["ls-files", "--", &pattern]).as_deref() {
         Some("") => HookFolder::Private,

@@ -160,18 +160,21 @@ impl IgnoreLists {
         directory.parent().map_or_default(|it| Cache::default().lists(it))
     }
 
-    /// Returns the lists of an absolute subdirectory. A name is looked up there only if it `may_exist`.
+    /// Returns the ignore rules that apply in a subdirectory: these, plus its own `.gitignore` and `.ignore`. The path
+    /// must be absolute. To save system calls, a name is looked up there only if it `may_exist`.
     pub(super) fn enter(&self, directory: &Path, may_exist: impl Fn(&str) -> bool) -> Self {
         let mut lists = Self { is_linked_work_tree: false, ..self.clone() };
         if may_exist(".git")
             && let Some(git) = git::folder(directory)
         {
             lists.is_linked_work_tree = git::is_of_linked_work_tree(&git);
+            // This is the root of a repository, so the `.gitignore` files above it don't apply.
             lists.git = vec![read(directory, &exclude_file(&git))];
         }
 
         for (name, patterns) in [(".gitignore", &mut lists.git), (".ignore", &mut lists.own)] {
             if may_exist(name) {
+                // The nearest list takes precedence.
                 patterns.insert(0, read(directory, &directory.join(name)));
             }
             patterns.retain(|it| !it.is_empty());

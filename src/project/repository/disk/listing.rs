@@ -395,6 +395,7 @@ mod tests {
 
     #[test]
     fn edits_replace_the_shared_entries_in_every_lookup() {
+        // Each file has a path and a hash. An edit gives a path the new hash `2`, or removes it with `None`.
         let files = listing(&[("A", "1"), ("a", "1"), ("web/a", "1"), ("web/c", "1"), ("z", "1")]);
         let new = TreeEntry::new("100644", "2");
         let new = new.as_ref();
@@ -408,6 +409,7 @@ mod tests {
         );
         assert_eq!(second.starting_with("web/").count(), 3);
         assert_eq!([first.get("z"), second.get("z")], [None, new]);
+        // A lookup that ignores case finds the last spelling that still exists.
         assert_eq!([files.in_any_case("A"), second.in_any_case("a")], [Some("a"), Some("A")]);
         assert_eq!(
             [files.in_any_case("web/b"), second.in_any_case("web/b")],

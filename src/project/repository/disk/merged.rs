@@ -28,18 +28,22 @@ struct Branch<'a> {
 }
 
 impl Branch<'_> {
-    /// Whether one commit of `HEAD` has the branch's version of all files that it changes, or has the same patch.
+    /// Whether the branch from `fork` to `tip` was squashed into `HEAD`: one commit of `HEAD` has the branch's version
+    /// of all files that the branch changes, or has the same patch. Returns `None` if Git fails.
     fn is_squashed(&self) -> Option<bool> {
         let Self { fork, tip, .. } = *self;
         let changed = self.ask(&["diff-tree", "-r", "-z", "--name-only", fork, tip], &[], "")?;
         let files: Vec<_> = changed.split_terminator('\0').collect();
+        // A branch without changes counts as merged. One whose files don't fit on a command line does not.
         if files.is_empty() || files.len() > MAX_FILES {
             return Some(files.is_empty());
         }
+        // These are the commits of `HEAD` since the fork that change one of the files.
         let later =
             self.ask(&["rev-list", "--full-history", "HEAD", &format!("^{fork}")], &files, "")?;
 
-        // Git compares the two commits of each line, and prints the first one only if they differ.
+        // Git compares the two commits of each line. If they differ, it prints the first one, and then a line that
+        // starts with `:` for each file. So a commit that it leaves out has the branch's version of all files.
         let pairs: String = later.lines().flat_map(|it| [it, " ", tip, "\n"]).collect();
         let differing = self.ask(&["diff-tree", "--stdin", "-r", "--raw"], &files, &pairs)?;
         if differing.lines().filter(|it| !it.starts_with(':')).count() < later.lines().count() {

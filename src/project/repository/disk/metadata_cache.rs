@@ -96,7 +96,9 @@ impl Files for Remembered {
         self.checkout.read(path)
     }
 
+    /// Returns the size of a file, and caches the result, even if it is an error.
     fn size(&self, path: &Path) -> io::Result<u64> {
+        // The cached listing of its directory can prove that the file is missing, without a system call.
         if self.lacks(path) {
             return Err(ErrorKind::NotFound.into());
         }
@@ -107,6 +109,7 @@ impl Files for Remembered {
         }
 
         let found = self.checkout.size(path);
+        // An `io::Error` can't be cloned, so only its kind is cached.
         let answer = match &found {
             Ok(size) => Ok(*size),
             Err(error) => Err(error.kind()),
@@ -135,20 +138,23 @@ mod tests {
 
     #[test]
     fn cached_listings_give_the_same_results_as_the_disk() {
-        for others in [0, MAX_ENTRIES] {
+        // With the filler files, the directory is too large for its listing to be cached.
+        for filler_count in [0, MAX_ENTRIES] {
             let folder = tempfile::TempDir::new().unwrap();
             let folder = folder.path();
             fs::create_dir(folder.join(".git")).unwrap();
             let names = ["a.yml", "b.yml", "Nodes.yml", ".ignore"].map(str::to_owned);
-            for it in (0..others).map(|it| it.to_string()).chain(names) {
+            // All files get the same text, which makes `.ignore` hide `b.yml`.
+            for it in (0..filler_count).map(|it| it.to_string()).chain(names) {
                 fs::write(folder.join(it), "b.*\n").unwrap();
             }
             #[cfg(unix)]
             std::os::unix::fs::symlink("a.yml", folder.join("link.yml")).unwrap();
             let mut disk = Remembered::default();
             disk.list(folder);
-            assert_eq!(disk.lacks(&folder.join("absent")), others == 0);
+            assert_eq!(disk.lacks(&folder.join("absent")), filler_count == 0);
             assert_eq!(disk.beside(folder), walk::beside(folder));
+            // Try an ignored file, another letter case, a link, a directory, a missing file and special names.
             for it in ["b.yml", "nodes.yml", "link.yml", ".git", "absent", "", ".", ".."] {
                 let size = |disk: &dyn Files| disk.size(&folder.join(it)).map_err(|it| it.kind());
                 assert_eq!(size(&disk), size(&Checkout::WorkTree), "{it}");

@@ -73,6 +73,8 @@ const DEV_NULL: &str = "/dev/null";
 const MAX_LISTED: usize = 10_000;
 
 impl Files for Disk {
+    /// Returns the sorted names of the files in a directory, and those of its subdirectories with a `/` at the end.
+    /// Entries that cannot be read, or whose names are not UTF-8, are left out.
     fn file_names(&self, directory: &Path) -> Vec<String> {
         let entries = fs::read_dir(directory).into_iter().flatten().flatten().take(MAX_LISTED);
         let name = |entry: fs::DirEntry| {
@@ -80,6 +82,7 @@ impl Files for Disk {
             if entry.file_type().ok()?.is_dir() {
                 Some(name + "/")
             } else {
+                // This follows links, so a link to a regular file counts, but a named pipe doesn't.
                 entry.path().is_file().then_some(name)
             }
         };

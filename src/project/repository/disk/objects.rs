@@ -68,6 +68,7 @@ fn read_field(responses: &mut impl BufRead, end: u8) -> io::Result<String> {
     Ok(String::from_utf8_lossy(field).into_owned())
 }
 
+/// Reads one response of `git cat-file --batch`.
 fn read_object(responses: &mut impl BufRead) -> io::Result<ObjectResponse> {
     // The response is `<hash> <type> <size>`, or the request followed by `missing`.
     let header = read_field(responses, b'\n')?;
@@ -88,7 +89,8 @@ fn read_object(responses: &mut impl BufRead) -> io::Result<ObjectResponse> {
     Ok(ObjectResponse::Found(Object { hash, is_blob: kind == "blob", content }))
 }
 
-/// Reads the response of `git check-attr -z` for the [`ATTRIBUTES`] of one path.
+/// Reads the response of `git check-attr -z` for the [`ATTRIBUTES`] of one path. They say how a checkout changes the
+/// content that Git stores, such as by a filter or by other line endings.
 fn read_conversion(responses: &mut impl BufRead) -> io::Result<CheckoutConversion> {
     let mut conversion = CheckoutConversion::default();
     for attribute in ATTRIBUTES {
@@ -97,12 +99,15 @@ fn read_conversion(responses: &mut impl BufRead) -> io::Result<CheckoutConversio
         responses.skip_until(0)?;
         let value = read_field(responses, 0)?;
 
+        // `eol=lf` counts as not set, because a checkout then keeps the line endings that Git stores.
         let is_set = !matches!(value.as_str(), "unspecified" | "unset" | "lf");
         match attribute {
             "filter" => conversion.is_filtered = is_set,
+            // `text` makes Git store LF for CRLF, and `-text` forbids that. Without either, `core.autocrlf` decides.
             "text" => conversion.normalizes = (value != "unspecified").then_some(is_set),
             // This implies `text`, unless that attribute says otherwise.
             "eol" if value == "lf" => conversion.normalizes = conversion.normalizes.or(Some(true)),
+            // These are `eol=crlf`, `ident` and `working-tree-encoding`.
             _ => conversion.is_converted |= is_set,
         }
     }
@@ -217,10 +222,10 @@ pub(super) fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Whether Git stores `content` under this hexadecimal hash.
+/// Whether Git stores `content` under this hexadecimal hash, which has 40 digits for SHA-1, and is otherwise SHA-256.
 pub(super) fn has_hash(content: &[u8], hash: &str) -> bool {
     let header = format!("blob {}\0", content.len());
-    // ring's SHA-1 does not use the instructions that processors have for it.
+    // SHA-1 comes from the `sha1` crate, because that of `ring` does not use the processor's instructions for it.
     let digest = if hash.len() == 40 {
         Sha1::new().chain_update(header).chain_update(content).finalize().to_vec()
     } else {

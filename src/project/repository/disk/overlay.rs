@@ -40,16 +40,19 @@ impl DirectoryOverlay {
         Some(self.source.join(path.strip_prefix(&self.target).ok()?))
     }
 
-    /// Like [`walk::files`], for the files that appear below `root`. They are not sorted.
+    /// Lists the files below `root` as they appear with the directory `source` in place of `target`. Returns their
+    /// unsorted relative paths, and a message for each entry of `source` that cannot be read.
     pub(super) fn files(&self, root: &Path) -> (Vec<String>, Vec<String>) {
+        // Start with the files on the disk that the overlay does not replace.
         let (mut files, _) = walk::files(root);
         files.retain(|it| self.source_of(&root.join(it)).is_none());
 
+        // Add the files that replace the others. `top` is the directory in which they appear, and `source` has them.
         let top = if root.starts_with(&self.target) { root } else { &self.target };
         let Some(source) = self.source_of(top) else { return (files, Vec::new()) };
         let (names, unreadable) = walk::files(&source);
         for name in names {
-            // In `diff . new`, the old side has no `new/new`.
+            // In `diff . new`, the source contains the target, which must not appear inside itself as `new/new`.
             if top.starts_with(&source) && source.join(&name).starts_with(top) {
                 continue;
             }

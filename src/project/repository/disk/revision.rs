@@ -196,6 +196,8 @@ impl Revision {
             .collect()
     }
 
+    /// Creates a revision of the repository at `root`, without reading anything yet. `later` is the tree that it is
+    /// compared with, and `objects` has the Git processes that read its files.
     fn new(later: &Checkout, root: &Path, source: TreeSource, objects: Arc<GitObjects>) -> Self {
         Self {
             root: root.to_owned(),
@@ -208,6 +210,7 @@ impl Revision {
             descendant: None,
             submodules: OnceLock::new(),
             cache: Arc::default(),
+            // If the later tree is a revision too, share its cache of the work tree.
             work_tree: later.tree_of(root).and_then(|it| it.work_tree.clone()),
             pattern_matches: PathAnswers::default(),
             staged: OnceLock::new(),
@@ -340,10 +343,13 @@ impl Revision {
         Ok(files.map(|(path, _)| path.to_owned()).collect())
     }
 
-    /// Like [`Self::files`], for what is checked out: with submodules, and within a sparse checkout.
+    /// Returns the sorted paths of the files that a checkout of this revision has. Unlike [`Self::files`], it includes
+    /// submodules and links to stack files, and leaves out what a sparse checkout lacks.
     pub(crate) fn files_with_submodules(&self) -> io::Result<Vec<String>> {
         let mut files = self.files()?;
         let links = self.entries()?.all().filter(|(_, entry)| entry.kind == EntryKind::Link);
+        // A link such as `stack.yml -> shop.yml` is listed if it leads to an entry of this tree. If that target is
+        // named like a stack too, the link would only repeat it.
         let is_linked_stack = |link: &&str| {
             super::walk::has_stack_name(link)
                 && self.link_target(link).is_ok_and(|it| {
@@ -396,10 +402,11 @@ impl Revision {
         self.later.tree_of(&self.root).is_some() && self.is_compared_by_git()
     }
 
-    /// Returns the differences between this tree and the later one, or between `HEAD` and a shown tree. The index
-    /// stands for the work tree.
+    /// Returns the differences between this tree and `later`, the tree that it is compared with. If that is the work
+    /// tree, Git compares the index in its place, so unstaged edits are left out.
     pub fn staged(&self) -> &TreeChanges {
         self.staged.get_or_init(|| {
+            // A shown tree is the one that is checked in place of the work tree, as in a hook. Its base is `HEAD`.
             if self.is_shown {
                 return self.since("HEAD");
             }
@@ -409,6 +416,7 @@ impl Revision {
                 return self.compare_by_git(commit);
             }
 
+            // Git cannot compare these trees, as when one is a plain directory, so compare the contents of all files.
             let (later_paths, _) = self.later.files(&self.root);
             let paths = self.files().into_iter().flatten().chain(later_paths).collect();
             Arc::new(TreeChanges::of_contents(&self.root, paths, self, &self.later))
@@ -458,17 +466,21 @@ impl Revision {
         entries.as_ref().map_err(|it| io::Error::other(it.clone()))
     }
 
+    /// Lists all entries of this tree, which is a commit, the index or a plain directory.
     fn list(&self) -> io::Result<TreeListing> {
         let entries = match &self.source {
             TreeSource::Commit(hash) => {
+                // Deriving the entries from the listing of a later tree saves a run of Git.
                 self.derived_entries(hash).or_else(|| listing::of_commit(&self.root, hash))
             }
             TreeSource::Index => listing::of_index(&self.root),
             TreeSource::Directory(overlay) => {
                 let (files, unreadable) = overlay.files(&self.root);
+                // In an incomplete list, the unreadable files would seem not to exist.
                 if let Some(reason) = unreadable.first() {
                     return Err(io::Error::other(format!("cannot read {reason}")));
                 }
+                // These files are not in Git, so they have no hashes.
                 let entry = TreeEntry { kind: EntryKind::File, hash: Arc::default() };
                 Some(files.into_iter().map(|path| (path, entry.clone())).collect())
             }
@@ -654,8 +666,10 @@ impl Revision {
         self.objects.excessive_size(&self.entry(path)?.hash)
     }
 
-    /// Returns the size in bytes of the result of [`Self::check_out`].
+    /// Returns the size in bytes that the file at `path`, which is relative to the root, has in a checkout of this
+    /// commit. That can differ from the size of its blob, as with CRLF line endings.
     fn size_in_checkout(&self, path: &str) -> io::Result<u64> {
+        // If the tree that this one is compared with has the same blob, it knows the size.
         if self.shares_blob(path) {
             return self.later.size(&self.root.join(path));
         }
@@ -666,6 +680,7 @@ impl Revision {
             Some(CachedFile::OnlySize(size)) => return Ok(size),
             Some(CachedFile::Changed(..)) | None => match self.check_out(path) {
                 Ok(content) => content.len() as u64,
+                // Git reports the size even of a file that is too large to read.
                 Err(error) => return self.excessive_size(path).ok_or(error),
             },
         };
@@ -819,15 +834,19 @@ impl Files for Revision {
         files.map(|(name, _)| self.root.join(name)).filter(|it| it.starts_with(&path)).collect()
     }
 
+    /// Returns the committed files at or below `path`, which the caller then reads and compares. If there are many, it
+    /// leaves out those that Git knows to be unchanged in the work tree, which is faster than reading them.
     fn possibly_changed(&self, path: &Path) -> Vec<PathBuf> {
         let mut files = self.committed(path);
+        // The index only tells about the work tree, so this tree must be a base that Git can compare with that.
         let is_before_work_tree = self.later.tree_of(&self.root).is_none() && !self.is_shown;
         if files.len() >= MANY_FILES
             && is_before_work_tree
             && self.is_compared_by_git()
             && let Some(directory) = self.name_of(path)
         {
-            // A file that the index does not list counts as touched.
+            // A file can differ between this tree and the index (`staged`), or between the index and the disk
+            // (`touched`). One that the index does not list counts as touched.
             let names: Vec<_> = files.iter().filter_map(|it| self.name_of(it)).collect();
             let touched = touched::below(&self.root, &format!("./{directory}"), &names);
             let changed = touched.iter().chain(&self.staged().changed);
@@ -847,10 +866,12 @@ impl Files for Revision {
         }
     }
 
+    /// Returns the size in bytes that the file at an absolute path has in this revision.
     fn size(&self, path: &Path) -> io::Result<u64> {
         // `.git` is in no commit, but callers look for it to find the root.
         if path == self.root.join(".git") {
             return match self.source {
+                // A plain directory need not be in a repository, so the disk decides.
                 TreeSource::Directory(_) => Disk.size(path),
                 _ => Err(ErrorKind::IsADirectory.into()),
             };
@@ -859,6 +880,7 @@ impl Files for Revision {
         match self.origin(path)? {
             Origin::Commit(name) => self.size_in_checkout(&name),
             Origin::Directory(path) => Disk.size(&path),
+            // Git does not store this file, as with an ignored one, so only the later tree has it.
             Origin::Disk(path) => self.later.size(&path),
             Origin::Submodule(submodule, path) => submodule.size(&path),
             Origin::Missing => Err(ErrorKind::NotFound.into()),

@@ -60,6 +60,8 @@ pub(crate) fn last_committed(file: &Path) -> Option<(String, String)> {
     Some((commit, text))
 }
 
+/// Creates a folder for passwords, with a `.gitignore` that keeps all of it out of commits. Fails if the folder exists
+/// and might not do that.
 fn create_ignored_folder(folder: &Path) -> io::Result<()> {
     // A link could lead to a folder that is committed or published.
     if folder.is_symlink() {

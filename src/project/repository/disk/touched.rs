@@ -13,8 +13,11 @@ pub(super) fn since_index(root: &Path, files: &[String]) -> Vec<String> {
     below(root, ".", files)
 }
 
-/// Like [`since_index`], for one file or directory of the index.
+/// Returns the files at or below `path` that may differ from the index, without reading them: those whose modification
+/// time or size is not the one in the index, and those of `files` that the index lacks. Paths are relative to `root`.
 pub(super) fn below(root: &Path, path: &str, files: &[String]) -> Vec<String> {
+    // `--debug` prints what the index has cached about each file, such as `mtime: SECONDS:NANOSECONDS` and
+    // `size: BYTES`.
     let args = ["--literal-pathspecs", "ls-files", "--debug", "-z", "--", path];
     let listing = git::answer(root, &args).unwrap_or_default();
     let known: FxHashMap<_, _> = git::cached_facts(&listing).collect();
@@ -26,6 +29,7 @@ pub(super) fn below(root: &Path, path: &str, files: &[String]) -> Vec<String> {
         Some(facts.contains(&time) && facts.contains(&format!("size: {}\t", file.len())))
     };
 
+    // A file whose metadata cannot be read, such as a removed one, counts too.
     let written = known.iter().filter(|(path, facts)| is_same(path, facts) != Some(true));
     let added = files.iter().filter(|it| !known.contains_key(it.as_str())).cloned();
     written.map(|(path, _)| (*path).to_owned()).chain(added).collect()

@@ -145,8 +145,8 @@ fn committed_but_ignored(root: &Path, listed: &[String]) -> Vec<String> {
     paths
 }
 
-/// Like [`files`], but without subdirectories, for a directory outside any repository. Ignore files
-/// in parent directories do not apply.
+/// Lists the regular files directly in a `folder` that is outside any repository. Returns their names, and a message
+/// for each entry that cannot be read. Only the folder's own `.ignore` applies, and none in its parents.
 pub fn beside(folder: &Path) -> (Vec<String>, Vec<String>) {
     let mut found = Vec::new();
     let mut unreadable = Vec::new();

@@ -78,14 +78,18 @@ pub fn public(path: &Path, bytes: &[u8]) -> io::Result<()> {
 pub fn derived(path: &Path, bytes: &[u8], sources: &[Metadata]) -> io::Result<()> {
     use std::os::unix::fs::{MetadataExt, PermissionsExt};
 
-    let restricted: Vec<_> = sources.iter().filter(|it| it.mode() & 0o004 == 0).collect();
+    const OTHERS_READ: u32 = 0o004;
+    const GROUP_READS: u32 = 0o040;
+
+    let restricted: Vec<_> = sources.iter().filter(|it| it.mode() & OTHERS_READ == 0).collect();
     if restricted.is_empty() {
         return public(path, bytes);
     }
 
     overwrite(path, bytes, Readers::Owner)?;
+    // Let the file's group read it too, if that same group may read every restricted source.
     let group = fs::metadata(path)?.gid();
-    if restricted.iter().all(|it| it.gid() == group && it.mode() & 0o040 != 0) {
+    if restricted.iter().all(|it| it.gid() == group && it.mode() & GROUP_READS != 0) {
         fs::set_permissions(path, fs::Permissions::from_mode(0o640))?;
     }
     Ok(())

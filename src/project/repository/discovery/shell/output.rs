@@ -144,7 +144,8 @@ impl ProgramOutput {
         self.add_separately(more);
     }
 
-    /// Adds another input of a program that parses each by itself, as `docker stack config` does.
+    /// Merges `more` into this output, without recording that its first file continues the text of the last one here.
+    /// That fits a program that parses each input by itself, as `docker stack config -c a.yml -c b.yml` does.
     pub(super) fn add_separately(&mut self, more: Self) {
         if self.is_empty() {
             *self = more;
@@ -155,7 +156,9 @@ impl ProgramOutput {
             (Some(a), Some(b)) => Some(a + &b),
             _ => None,
         };
+        // These are indexes into `sources`, so they are shifted by the number of sources that precede them.
         self.continuations.extend(more.continuations.iter().map(|it| it + self.sources.len()));
+        // A doubt about either part applies to the whole: added text, an unread start, or unknown env files (`others`).
         self.added_text = self.added_text.max(more.added_text);
         self.has_unread_start |= more.has_unread_start;
         self.sources.extend(more.sources);

@@ -69,10 +69,12 @@ impl ShellInterpreter<'_, '_> {
         states
     }
 
-    /// Interprets a command such as `export` or `local`, whose arguments are assignments.
+    /// Interprets a command such as `export TAG=1` or `local file=a.yml`, whose arguments are assignments. The first of
+    /// the `words` is the command.
     fn declare(&mut self, mut state: ShellState, words: &[String]) -> Vec<ShellState> {
         let mut options = words.iter().filter(|it| it.starts_with('-'));
-        // The value of a local variable ends with its function, and options such as `-i` change it.
+        // The value of a local variable ends with its function, and options such as `-i` change it. `-x` (export), `-r`
+        // (read-only) and `-g` (global) leave it as it is written.
         let is_exact = words[0] != "local"
             && options.clone().all(|option| option.chars().all(|letter| "-xrg".contains(letter)));
 
@@ -88,6 +90,7 @@ impl ShellInterpreter<'_, '_> {
             return states;
         }
 
+        // Forget the exact values, so that no stack is checked with a wrong one.
         for (name, _) in words.iter().filter_map(|it| it.split_once('=')) {
             for state in &mut states {
                 state.set_literal(name, None);
@@ -390,7 +393,8 @@ impl ShellInterpreter<'_, '_> {
         None
     }
 
-    /// Returns the script that a command gets as its input or as an argument, with the words before it.
+    /// Finds an inline script that is worth interpreting, as in `ssh host 'docker stack deploy …'`. Returns the words
+    /// before it and its text. `program` is the name of the command without wrappers such as `sudo`.
     fn inner_script<'c>(
         &self,
         state: &ShellState,
@@ -399,18 +403,24 @@ impl ShellInterpreter<'_, '_> {
         command: &UnwrappedCommand,
     ) -> Option<(&'c [String], String)> {
         let is_remote = ProgramAction::of(program) == ProgramAction::RunsRemotely;
-        let runs = runs_scripts(program, command);
-        if runs && let Some(text) = state.input.text.as_ref().filter(|it| is_script(it)) {
+        let is_script_runner = runs_scripts(program, command);
+        // The script can be the standard input, as in `ssh host <<EOF`.
+        if is_script_runner && let Some(text) = state.input.text.as_ref().filter(|it| is_script(it))
+        {
             return Some((words, text.clone()));
         }
+        // `sh -c './deploy.sh prod'` doesn't mention Docker, but calls a script of the repository.
         if command.target == WrapperTarget::Script
             && self.repository_files.has_call(&words[command.start])
         {
             return Some((&words[..command.start], words[command.start].clone()));
         }
 
-        let gets_stack = |it: &str| runs && it.contains(' ') && path::mentions_yaml(it);
-        let at = 1 + words.iter().skip(1).position(|it| is_script(it) || gets_stack(it))?;
+        // Otherwise, take the first argument that looks like a Docker script, or that may write a stack file, as in
+        // `ssh host 'cat > stack.yml'`. The space tells such a command from a file name.
+        let may_touch_stack =
+            |it: &str| is_script_runner && it.contains(' ') && path::mentions_yaml(it);
+        let at = 1 + words.iter().skip(1).position(|it| is_script(it) || may_touch_stack(it))?;
         // `ssh` joins all its arguments into one script, as in `ssh host cd app '&&' docker …`.
         let end = if is_remote { words.len() } else { at + 1 };
         Some((&words[..at], words[at..end].join(" ")))

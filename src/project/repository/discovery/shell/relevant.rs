@@ -29,6 +29,10 @@ pub(super) struct VariableMentions {
 }
 
 impl VariableMentions {
+    /// Scans the `text` of a script for the variables that can affect what it deploys, without parsing it.
+    ///
+    /// These are the variables in *marked* lines, which have one of the [`MARKS`], such as `docker` or `cd `, or name a
+    /// renderer such as `envsubst`. Assignments are collected too, so that [`Self::add_to`] can follow them.
     pub(super) fn of(text: &str) -> Self {
         static MARK: LazyLock<Option<AhoCorasick>> =
             LazyLock::new(|| AhoCorasick::new(MARKS.into_iter().chain(renderers())).ok());
@@ -36,18 +40,19 @@ impl VariableMentions {
 
         let mut found = Self::default();
         let mut functions = BTreeSet::new();
-        let mut is_open = false;
+        let mut continues_marked_line = false;
         for line in text.lines().map(str::trim_start).filter(|it| !it.starts_with('#')) {
+            // Remember the functions, as in `deploy() {`. The arguments of a call can reach a marked line in its body.
             if let Some((name, _)) = line.split_once("()") {
                 functions.insert(name.trim_start_matches("function ").trim());
             }
 
             let first = line.split_whitespace().next().unwrap_or_default();
-            let is_marked = is_open || has_mark(line) || functions.contains(&first);
+            let is_marked = continues_marked_line || has_mark(line) || functions.contains(&first);
             if is_marked {
                 found.marked.extend(used(line));
             }
-            is_open = is_marked && line.ends_with('\\');
+            continues_marked_line = is_marked && line.ends_with('\\');
             found.add_assignments(line);
         }
         found
@@ -66,14 +71,14 @@ impl VariableMentions {
         }
     }
 
-    /// Adds the relevant variables of the script to `names`.
+    /// Adds the variables that can affect what the script deploys to `names`.
     pub(super) fn add_to(&self, names: &mut FxHashSet<String>) {
         /// The number of passes over the assignments, each of which follows a chain one step or more.
         const MAX_PASSES: usize = 6;
 
         add_missing(names, &self.marked);
 
-        // A variable that is assigned to a relevant one is relevant too.
+        // If `FILE` can affect the deploy, then after `FILE=$STAGE.yml`, so can `STAGE`.
         for _ in 0..MAX_PASSES {
             let before = names.len();
             for (name, sources) in &self.assignments {

@@ -211,12 +211,14 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         states
     }
 
-    /// Runs commands one after the other, each in all states that the previous one leaves.
+    /// Runs commands one after the other, each in all states that the previous one leaves. A state is one possible path
+    /// through the script.
     pub(super) fn run_commands(
         &mut self,
         mut states: Vec<ShellState>,
         commands: &[ShellCommand],
     ) -> Vec<ShellState> {
+        // Give up on a script that nests too deeply. Once the budget is exceeded, the loop below runs no command.
         if self.nesting >= NESTING {
             self.facts.budget.exceed();
         }
@@ -228,6 +230,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             }
 
             let next = self.run_in_each(states, command);
+            // Merge paths again, so that their number stays limited.
             states = self.continued(next);
         }
         self.nesting -= 1;
@@ -250,12 +253,13 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
     /// Runs one command in each state. A state that skips commands, as after `exit`, is passed on unchanged, and so is
     /// every state once the budget is spent.
     fn run_in_each(&mut self, states: Vec<ShellState>, command: &ShellCommand) -> Vec<ShellState> {
-        // States that have chosen different env files are told apart at once.
-        let choices = states.chunk_by(|one, other| one.choices == other.choices).count();
-        let other_states = (states.len() / choices.max(1)).saturating_sub(1);
+        // The budget also pays for `distinct`, which later compares each state with the others. States with different
+        // `choices`, such as different env files, are told apart at once, so only the average group of equal ones
+        // counts.
+        let group_count = states.chunk_by(|one, other| one.choices == other.choices).count();
+        let other_states = (states.len() / group_count.max(1)).saturating_sub(1);
         let mut next = Vec::new();
         for state in states {
-            // Charge for `distinct`, which compares each state with the others.
             let entries = state.variables.len() + state.given.len() + state.literals.len();
             let has_budget = self.facts.budget.spend(other_states * entries);
             if !has_budget || state.flow != ShellFlow::On {
@@ -264,7 +268,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             }
 
             self.move_to(command);
-            // States share their tables, so a command is charged only for those that it had to copy.
+            // States share their tables of variables, so a command is charged only for those that it had to copy. The
+            // cost is a rough estimate from their size in bytes.
             let tables_before = state.addresses();
             let outcomes = self.command(state, command);
             for after in &outcomes {
@@ -319,7 +324,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         }
     }
 
-    /// Runs a compound command with its own input or output.
+    /// Runs a compound command with its own input or output, such as `{ cat a.yml; cat b.yml; } > stack.yml`. The
+    /// streams of the surrounding script are restored afterwards.
     fn run_redirected(
         &mut self,
         state: ShellState,
@@ -327,16 +333,17 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         redirects: &[Redirect],
     ) -> Vec<ShellState> {
         let outer_input = state.input.clone();
-        let (mut state, made) = self.redirected(state, redirects);
+        let (mut state, output_file) = self.redirected(state, redirects);
         let outer_output = std::mem::take(&mut state.output);
 
-        self.captures += usize::from(made.is_some());
+        // While `captures` is positive, output is kept instead of going to the terminal.
+        self.captures += usize::from(output_file.is_some());
         let mut states = self.command(state, command);
-        self.captures -= usize::from(made.is_some());
+        self.captures -= usize::from(output_file.is_some());
 
         for state in &mut states {
             let printed = std::mem::replace(&mut state.output, outer_output.clone()).take();
-            self.deliver(state, printed, made.as_deref());
+            self.deliver(state, printed, output_file.as_deref());
             state.input.clone_from(&outer_input);
         }
         states
@@ -625,7 +632,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         }
     }
 
-    /// Interprets `source FILE ARGUMENTS`. Only without arguments does the file see those of its caller.
+    /// Interprets `source FILE ARGUMENTS`. The arguments replace `$1`, `$2`, … while the file runs. Without any, it
+    /// sees those of its caller.
     pub(super) fn source_with_arguments(
         &mut self,
         mut state: ShellState,

@@ -4,13 +4,15 @@ use crate::repository::discovery::base::path;
 use crate::repository::discovery::shell::docker::{options, ssh_destination};
 
 /// Returns the login and the machine of the `ssh` in `words`, such as `deploy@example.org:2222`. It can have unknown
-/// parts. Returns `None` if the way to the machine leads through another one.
+/// parts. Returns `None` if that address alone might not reach the machine.
 pub(super) fn of_command(words: &[String]) -> Option<String> {
     let destination = ssh_destination(words)?;
     let is_ssh = |word: &String| path::name(word) == "ssh";
     let arguments = &words[words.iter().position(is_ssh)? + 1..];
     let ssh_options = &arguments[..arguments.iter().position(|it| *it == destination)?];
 
+    // A second `ssh`, `-J` and the proxy settings lead through another machine. With `HostName` or a config file
+    // (`-F`), the destination can be just an alias.
     let is_indirect = arguments.iter().any(is_ssh)
         || !options(ssh_options, &["-J", "-F"]).is_empty()
         || ["ProxyJump", "ProxyCommand", "HostName"]
@@ -20,7 +22,8 @@ pub(super) fn of_command(words: &[String]) -> Option<String> {
         return None;
     }
 
-    // `ssh` also accepts its options after the destination, but later words can belong to the remote command.
+    // `ssh` also accepts its options after the destination. Take only one with its value, as in `ssh host -p 2222`,
+    // because later words can belong to the remote command.
     let following = &arguments[ssh_options.len() + 1..];
     let following = following.get(..2).filter(|it| it[0].starts_with('-')).unwrap_or_default();
     let all_options = [ssh_options, following].concat();

@@ -297,14 +297,16 @@ impl ShellState {
             && self.output == other.output
     }
 
-    /// Keeps only the literals and the past that another state has too.
+    /// Lets this state stand for an `other` path through the script too. It keeps only the exact values (`literals`)
+    /// and the records of earlier commands that both paths have, and takes on the doubts of either.
     pub(super) fn intersect(&mut self, other: &Self) {
         self.unexported.0.intersect(&other.unexported.0);
         self.dropped_by_sudo.0.intersect(&other.dropped_by_sudo.0);
         self.may_have_unknown_variables |= other.may_have_unknown_variables;
         self.stands_for_dropped_paths |= other.stands_for_dropped_paths;
 
-        // A path with other env files is another deploy.
+        // A path with other env files is another deploy, so it casts no doubt on the values from this path's files.
+        // They stay in `from_files`, which also keeps them in `literals` below.
         if self.env_files == other.env_files {
             self.from_files.intersect(&other.from_files);
             if self.loadings != other.loadings {
@@ -312,6 +314,7 @@ impl ShellState {
             }
         }
         self.literals.intersect_except(&other.literals, |name| self.from_files.get(name).is_some());
+        // States share this value, and changing it makes a copy, so skip that if nothing differs.
         if self.run_state != other.run_state {
             self.run_state.intersect(&other.run_state);
         }
@@ -370,9 +373,11 @@ impl ShellState {
         ScriptPath { path: path.to_owned(), folders: self.folders.clone() }
     }
 
-    /// Returns the same state with values for some unknown variables.
+    /// Returns a copy of the state in which some unknown variables have these `values`. For example, inside
+    /// `if [ "$1" = prod ]`, an earlier `FILE=$1.yml` becomes `prod.yml`.
     pub(super) fn bound(&self, values: &[(String, String)], budget: &ScriptBudget) -> Self {
         let mut state = self.clone();
+        // To limit the work, the variables stay unknown if a value is very long or the budget is spent.
         let is_long = values.iter().any(|(_, value)| value.len() > MAX_BOUND);
         if values.is_empty() || is_long || !budget.spend(self.size()) {
             return state;
@@ -383,11 +388,14 @@ impl ShellState {
         {
             state.variables.insert(name, &placeholder::bind(value, values));
         }
+        // The working directory can depend on them too, as after `cd "envs/$1"`.
         if !self.folders.iter().all(|it| placeholder::is_known(it)) {
             let folders = self.folders.iter().map(|it| placeholder::bind(it, values));
             state.folders = folders.collect::<Vec<_>>().into();
         }
 
+        // Set the variables themselves, unless the script has assigned them. An empty name stands for an unknown value
+        // that belongs to no variable.
         for (name, value) in values {
             if !name.is_empty() && state.variables.get(name).is_none() {
                 state.variables.insert(name, value);
