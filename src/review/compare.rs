@@ -128,8 +128,9 @@ pub(crate) fn compare<T>(
     })
 }
 
-/// Computes the parts of a review that several readers share, except for the order of the updates: the weighed findings,
-/// the calls, the edits as they were written, and what was not checked.
+/// Computes what the reports of `diff` and the editor share about a change: the findings with their weights in the
+/// verdict, the calls between services, the edits as they were written, and the *gaps*, which could not be checked. The
+/// caller adds the order of the updates.
 fn review<'a>(
     inputs: &'a DeployInputs,
     change: JudgedChange<'a>,
@@ -142,6 +143,7 @@ fn review<'a>(
 
     let facts = outcome.report.change.clone().unwrap_or_default();
     let mut gaps = gaps(inputs, old, &prepared.stack, sources, diff, &facts, plan.is_some());
+    // If the running values are known only as hashes, as in a snapshot, rules cannot read an old `PGDATA`, for example.
     if new.is_judged_on_hashes && diff.running.is_real_swarm() {
         let unchecked = hashed_settings(diff, &prepared.stack, prepared.calls(sources));
         gaps.add(GapKind::HashedValues, unchecked);
@@ -153,6 +155,8 @@ fn review<'a>(
     } else {
         WrittenVersions::default()
     };
+    // The analysis knows a template's `{{ site.domain }}` as `${site_domain}`. `stand_ins` turns such names back, for
+    // the placeholders of both versions.
     let old_marks = written.old.as_ref().map_or(&[][..], |it| &it.marks);
     let versions: Vec<&Sources> =
         std::iter::once(sources).chain(old.stack().map(|it| &it.sources)).collect();
@@ -162,9 +166,10 @@ fn review<'a>(
     // Decide how much each finding counts in the verdict.
     let weighed = options.scale(inputs, old).weigh(outcome, diff);
     let findings =
-        with_fitting_help(&weighed.findings, &first_deploy::new_services(diff, old, &facts));
+        with_first_deploy_help(&weighed.findings, &first_deploy::new_services(diff, old, &facts));
     let findings: Vec<_> = findings.iter().map(|(finding, weight)| (finding, *weight)).collect();
-    let mut reported = status_findings::weighed(&findings, sources, to_mask, !inputs.in_editor);
+    let has_relative_paths = !inputs.in_editor;
+    let mut reported = status_findings::weighed(&findings, sources, to_mask, has_relative_paths);
     status_findings::restore_placeholders(&mut reported, &stand_ins, sources, to_mask);
 
     DiffReview {
@@ -192,14 +197,16 @@ fn masked_for_both_versions(
     findings
 }
 
-/// Returns copies of the `findings`. Those that are only about `new_services` get the help for a first deploy.
-fn with_fitting_help(
+/// Returns copies of the `findings`. In those that are only about `new_services`, the help leaves out the advice that
+/// protects running tasks and their data, because there are none yet.
+fn with_first_deploy_help(
     findings: &[(&Finding, ProblemAssessment)],
     new_services: &BTreeSet<&str>,
 ) -> Vec<(Finding, ProblemAssessment)> {
     let copies = findings.iter().map(|&(finding, weight)| {
         let is_new = |service: &str| new_services.contains(service);
         let mut copy = finding.clone();
+        // One finding can join those of several services. All of them must be new.
         if finding.service.as_deref().is_some_and(is_new)
             && finding.joined_services().all(|(_, it)| is_new(it))
         {
@@ -265,15 +272,20 @@ pub(crate) fn rejection<Effects: Default>(
     let mut sources = refused.sources.clone();
     make_names_relative(&mut sources);
 
+    // Findings name a template's `{{ site.domain }}` as `${site_domain}`, so turn such names back.
     let stand_ins = StandIns::of(&refused.stack, &inputs.name, &refused.sources, &VOCABULARY);
-    let mut findings = status_findings::weighed(&weighed.findings, &refused.sources, to_mask, true);
+    let has_relative_paths = true;
+    let mut findings =
+        status_findings::weighed(&weighed.findings, &refused.sources, to_mask, has_relative_paths);
     status_findings::restore_placeholders(&mut findings, &stand_ins, &refused.sources, to_mask);
 
+    // With `--show-secrets`, nothing is masked.
     let versions = to_mask.map(|_| &versions[..]);
     RejectedComparison {
         findings: masked_for_both_versions(findings, versions),
         stand_ins,
         mask: mask_of(versions),
+        // The effects explain the edits, so they are left out along with them.
         effects: if written.new.is_some() {
             effects_if_accepted(inputs, old, describe_effects).unwrap_or_default()
         } else {

@@ -21,7 +21,10 @@ pub(crate) struct OwnNames {
 }
 
 impl OwnNames {
-    /// Returns the names of a finding at a `span`, without the keys.
+    /// Collects what tells a finding from others of its rule: the service that it is about at `span`, and the text
+    /// there. The caller adds the `keys`.
+    ///
+    /// `facts` is the finding before its secrets were masked, and `masked_service` is its service afterwards.
     pub(crate) fn of(
         masked_service: Option<&str>,
         facts: &Finding,
@@ -29,10 +32,12 @@ impl OwnNames {
         stack: &StackDiagnostics,
     ) -> Self {
         let text = stack.sources.get(span.source).text.get(span.range());
+        // The text is only looked for in messages, and they never quote a long one in full.
         let text = text.filter(|it| it.len() <= MAX_QUOTED).map(|it| it.trim_matches(['"', '\'']));
-        // The facts are not masked.
+        // Each name that comes from `facts` still has to be masked.
         let removed_service = || facts.removed_service().map(|it| masked(stack, it));
-        // At its own location, a finding is about its own service, even if another was joined with it there.
+        // A finding can join those of several services, and is about one of them at each location. At its own location,
+        // it is about its own service, even if another was joined with it there.
         let mut joined = facts.joined_services().filter(|(at, _)| *at != facts.span);
         let joined_service =
             joined.find(|(at, _)| *at == span).map(|(_, service)| masked(stack, service));

@@ -47,14 +47,16 @@ pub(crate) fn masked(stack: &StackDiagnostics, text: &str) -> String {
     mask_of(Some(&[*stack])).redact(text)
 }
 
-/// Finds what to mask in the `text` of a settings file, which is the first of its sources.
+/// Finds the secrets to mask in the `text` of a settings file. The spans refer to the default [`SourceId`], so the file
+/// must be the first of its sources.
 pub(crate) fn hidden_in_settings(text: &str) -> Redactions {
-    // The ids of some rules sound like the name of a secret.
+    // In `secret-in-environment = "off"`, the key sounds like the name of a secret, but is the ID of a rule.
     let is_level = |value: &Range<usize>| {
         let before = text[..value.start].trim_end_matches([' ', '=', '"', '\'']);
         let key = before.rsplit(|c: char| !c.is_ascii_lowercase() && c != '-').next();
         key.is_some_and(|it| rules::lookup(it).is_some())
     };
+    // `suspects` finds values by the name before them, and `shapes` by their format, as with a token.
     let mut ranges = secret::suspects(text);
     ranges.retain(|it| !is_level(it));
     ranges.extend(secret::shapes(text));

@@ -16,8 +16,10 @@ pub(crate) const KINDS: [GapKind; 4] = [
     GapKind::Variables,
 ];
 
-/// Returns the sentence that names the `needs`, which have one of the [`KINDS`]. People work through this list before
-/// they deploy, so it is never shortened.
+/// Returns a sentence about what must exist before a deploy, such as "The deploy now needs the secret a and the network
+/// b.", or `None` if there are no `needs`. They must have one of the [`KINDS`].
+///
+/// People work through this list before they deploy, so it is never shortened.
 pub(crate) fn sentence(needs: &Gaps) -> Option<String> {
     let phrases = needs.iter().map(|(kind, names)| {
         let noun = match kind {
@@ -31,6 +33,7 @@ pub(crate) fn sentence(needs: &Gaps) -> Option<String> {
     });
 
     let phrases: Vec<_> = phrases.collect();
+    // If a phrase has an "and" of its own, as in "the secrets a and b", a comma separates it from the next one.
     let has_lists = phrases.len() > 1 && needs.iter().any(|(_, names)| names.len() > 1);
     let text = if has_lists { phrases.join(", and ") } else { join_with_and(&phrases) };
     (!phrases.is_empty()).then(|| format!("The deploy now needs {text}."))

@@ -140,7 +140,8 @@ fn new_error(review: &DiffReview, options: ComparisonOptions) -> Option<String> 
 
 /// Returns the names of the services that the deploy creates or may change.
 fn updated_services<'a>(diff: &'a Diff, stack: &Stack, inputs: &DeployInputs) -> BTreeSet<&'a str> {
-    // Only a swarm shows which values the last deploy had.
+    // A service with a value from outside the files, such as `app:${TAG}`, may change although its files don't. Only a
+    // real swarm shows which values the last deploy had, and then the diff has that change already.
     let may_differ = if diff.running.is_real_swarm() {
         BTreeSet::new()
     } else {
@@ -150,6 +151,7 @@ fn updated_services<'a>(diff: &'a Diff, stack: &Stack, inputs: &DeployInputs) ->
     let services =
         diff.changes().filter(|it| it.object == Object::Service && it.outcome != Outcome::Delete);
     let updated = services.filter(|change| {
+        // The lesser outcomes mean that nothing changes, or that Docker ignores the edit.
         change.outcome >= Outcome::InPlace
             || change.key.as_deref().is_some_and(|key| may_differ.contains(key))
     });

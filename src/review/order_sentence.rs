@@ -10,8 +10,10 @@ use crate::review::text::join_at_most;
 const MAX_STEPS: usize = 12;
 const MAX_NAMES: usize = 4;
 
-/// Suggests an order for the services that depend on each other, without the name of the `stack`.
-/// Unless they are `known_to_change`, the advice is for a later deploy. Returns `None` if no order is needed.
+/// Suggests an order for the services that depend on each other, such as "To be safe, deploy db before api". Each of
+/// the `steps` has the full names of services that can be deployed together. Returns `None` if no order is needed.
+///
+/// Unless the services are `known_to_change`, the advice is for a later deploy, as in "… if both change".
 pub(crate) fn order_sentence(
     steps: &[Vec<&str>],
     dependencies: &Dependencies,
@@ -21,7 +23,7 @@ pub(crate) fn order_sentence(
 ) -> Option<String> {
     let steps = dependencies.without_independent(steps);
     let namespace = Namespace(stack);
-    // Next to the services of other stacks, a name without its stack would be ambiguous.
+    // `shop_db` is shortened to `db`, except next to the services of other stacks, where that would be ambiguous.
     let is_one_stack = steps.iter().flatten().all(|it| namespace.key_of(it).is_some());
     let describe = |names: &Vec<&str>| {
         let keys: Vec<&str> = names

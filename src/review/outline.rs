@@ -41,6 +41,8 @@ impl<'a> Outlines<'a> {
         self.enclosing_keys(span).join(".")
     }
 
+    /// Returns the YAML keys that lead to the line of a span, outermost first, such as `services`, `web` and `ports`.
+    /// The key on that line is included. Only the innermost [`DEEPEST`] keys are returned.
     fn enclosing_keys(&mut self, span: Span) -> Vec<&'a str> {
         let source = self.stack.sources.get(span.source);
         let outline = self.known.entry(span.source).or_insert_with(|| Outline::of(source));
@@ -49,6 +51,7 @@ impl<'a> Outlines<'a> {
         let mut at = Some(source.line_of(span.start()));
         while let Some(line) = at.and_then(|it| outline.lines.get(it)) {
             let key = Span::new(span.source, line.key.start, line.key.end);
+            // A list item can have no key. A key that overlaps a secret is left out, because the path is printed.
             if !line.key.is_empty() && !self.stack.is_hidden(key) && keys.len() < DEEPEST {
                 keys.push(source.text.get(line.key.clone()).unwrap_or_default());
             }

@@ -231,18 +231,16 @@ impl PlannedSwarm {
         self.accepted.iter().map(|it| &it.gaps).collect()
     }
 
-    /// Returns the unknown values of each service for which they decide how many tasks run, or where.
+    /// Finds the services whose number of tasks or whose nodes depend on an unknown value, as with
+    /// `replicas: ${COUNT}`. Returns all that is unknown about each, by its name in the swarm.
     pub(crate) fn unknown_placement(&self) -> BTreeMap<String, ServiceUnknowns> {
         let mut unknown = BTreeMap::new();
         for member in self.accepted.iter().map(|it| &it.member) {
             for spec in member.specs.services.values() {
-                let written = member
-                    .specs
-                    .facts
-                    .of(spec)
-                    .as_written()
-                    .filter(|it| !it.names_of_placement().is_empty());
-                unknown.extend(written.map(|it| (spec.name.clone(), it.clone())));
+                // A value counts as unknown here even if the simulation has assumed one for it.
+                let written = member.specs.facts.of(spec).as_written();
+                let of_placement = written.filter(|it| !it.names_of_placement().is_empty());
+                unknown.extend(of_placement.map(|it| (spec.name.clone(), it.clone())));
             }
         }
         unknown
@@ -261,8 +259,8 @@ impl PlannedSwarm {
         uses.filter_map(|(network, user)| Some((*creators.get(network)?, user))).collect()
     }
 
-    /// Adds the networks and services to `specs`, with all ports whose published number is known. Returns
-    /// the names of the unknown values that decide which other ports are open, or on which nodes.
+    /// Adds the networks and services of the accepted stacks to `specs`, from which `ports` works out what must be
+    /// open. Returns the names of the unknown values that leave this incomplete, such as `PORT` for `"${PORT}:80"`.
     pub(crate) fn add_published(&self, specs: &mut Specs) -> BTreeSet<String> {
         let mut names = BTreeSet::new();
         for member in self.accepted.iter().map(|it| &it.member) {
@@ -270,19 +268,22 @@ impl PlannedSwarm {
             specs.external_networks.extend(member.specs.external_networks.iter().cloned());
             for mut spec in member.specs.services.values().cloned() {
                 if let Some(unknown) = member.specs.facts.of(&spec).unknown.as_ref() {
-                    let (known, open) = unknown.ports();
+                    // In `"80:${TARGET}"`, the published port is known, which is all that a firewall needs.
+                    let (known, unknown_names) = unknown.ports();
                     let ports = &mut spec.endpoint_spec.get_or_insert_default().ports;
                     ports.extend(known);
-                    names.extend(open);
+                    names.extend(unknown_names);
+                    // A port in host mode is open only on the nodes of its tasks, so their placement matters too.
                     if ports.iter().any(|it| !it.is_ingress()) {
                         names.extend(unknown.names_of_placement());
                     }
                 }
 
-                // Alternatives can have services of one name.
+                // Alternative deploys of a stack can have services of the same name, so a running number is the key.
                 specs.services.insert(format!("{:06}", specs.services.len()), spec);
             }
         }
+        // Name a template's placeholders as the stack file has them.
         names.iter().map(|it| self.stand_ins.in_value(it)).collect()
     }
 }

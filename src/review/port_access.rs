@@ -48,9 +48,12 @@ impl<'a> ClientAccess<'a> {
     }
 }
 
-/// Returns the ranges within the ports of a row that have the same limit, each with that limit.
+/// Splits the published ports of a `row`, such as `8000-8010`, into ranges that the firewalls in the inventory open to
+/// the same clients. Returns each range with those clients, which are its *limit*, or with `None` if it has no limit.
 fn limited_parts(row: &Row, cluster: &Cluster) -> Vec<(Ports, Option<Clients>)> {
+    // Only ports with numbers can be split.
     let Ports::Of(transport, range) = &row.ports else { return vec![(row.ports.clone(), None)] };
+    // `row.to` has the indexes of the nodes on which the ports must be open.
     let firewalls: Vec<&Firewall> =
         row.to.iter().filter_map(|it| cluster.nodes[*it as usize].firewall.as_ref()).collect();
 
@@ -67,31 +70,36 @@ fn limited_parts(row: &Row, cluster: &Cluster) -> Vec<(Ports, Option<Clients>)> 
         .into_iter()
         .map(|it| (it, limit(&Ports::Of(*transport, it..=it), &firewalls, cluster)))
         .collect();
-    parts.dedup_by(|later, earlier| later.1 == earlier.1);
+    parts.dedup_by(|(_, later_limit), (_, earlier_limit)| later_limit == earlier_limit);
 
+    // Each part ends just before the next one starts.
     let ends: Vec<u16> =
         parts.iter().skip(1).map(|(start, _)| start - 1).chain([*range.end()]).collect();
     let parts = parts.into_iter().zip(ends);
     parts.map(|((start, limit), end)| (Ports::Of(*transport, start..=end), limit)).collect()
 }
 
-/// Returns the sources to which any of the `firewalls` opens a port.
-///
-/// Returns `None` if that is everyone. It also does if the port is still closed, since the rules are meant to open it.
-/// A rule that opens all ports to the nodes does not make a port less closed.
+/// Returns the clients to which the `firewalls` in the inventory restrict a published `port`, or `None` if the
+/// generated firewall rules should open it to everyone.
 fn limit(port: &Ports, firewalls: &[&Firewall], cluster: &Cluster) -> Option<Clients> {
     let opens = |rule: &&Allow| rule.ports.iter().any(|it| it.covers(port));
     let rules: Vec<&Allow> = firewalls.iter().flat_map(|it| &it.allow).filter(opens).collect();
+    // A firewall that allows traffic by default restricts nobody.
+    if firewalls.iter().any(|it| it.default.value == Policy::Allow) {
+        return None;
+    }
+
+    // A port that is still closed gets no limit, since the generated rules are meant to open it. It counts as closed if
+    // it is covered only by a rule that opens all ports to the swarm's own nodes.
     let is_for_port = |rule: &&Allow| {
         matches!(rule.from.value, Peer::Network(_))
             || rule.ports.iter().any(|it| it.value != Ports::All && it.covers(port))
     };
-    if firewalls.iter().any(|it| it.default.value == Policy::Allow)
-        || !rules.iter().any(is_for_port)
-    {
+    if !rules.iter().any(is_for_port) {
         return None;
     }
 
+    // Returns the address of the node with this name, or those of all nodes for `None`.
     let address = |name: Option<&str>| {
         let nodes = cluster.nodes.iter().filter(|it| name.is_none_or(|name| it.name.value == name));
         nodes.filter_map(|it| Address::read(&it.address.value)).collect::<Vec<_>>()

@@ -40,9 +40,10 @@ fn files(service: &ServiceSpec) -> Vec<(Object, &str, &str)> {
 }
 
 impl ContentComparer<'_> {
-    /// Returns the objects that the deploy replaces, as far as both contents are known.
+    /// Finds each config or secret of a service that takes the place of another, as `nginx_v2` does of `nginx_v1`, and
+    /// says whether the content differs. A pair is left out unless both contents are known.
     pub(super) fn replaced_contents(&self) -> Vec<ReplacedContent> {
-        // Many services can share one config.
+        // Many services can share one config, so each pair is compared only once.
         let mut compared = BTreeMap::new();
         let mut replaced = Vec::new();
         for service in self.diff.specs.services.values() {
@@ -50,14 +51,18 @@ impl ContentComparer<'_> {
             let before = files(&running.spec);
             let after = files(service);
             for &(object, target, name) in &after {
-                let is_replaced =
-                    |it: &&(_, _, &str)| (it.0, it.1) == (object, target) && it.2 != name;
-                // In the short syntax, a new key is a new target too.
-                let is_rotated = |it: &&(_, _, &str)| {
-                    (it.0, object) == (Object::Config, Object::Config)
-                        && before.iter().all(|old| old.2 != name)
-                        && after.iter().all(|new| new.2 != it.2 && new.1 != it.1)
-                        && self.is_next_version(it.2, name)
+                let is_replaced = |&&(old_object, old_target, old_name): &&(Object, &str, &str)| {
+                    (old_object, old_target) == (object, target) && old_name != name
+                };
+                // With `configs: [nginx_v2]`, a new key is a new target too. Such a config counts if it is new to the
+                // service, the old one and its target are gone, and both seem to be versions of one file.
+                let is_rotated = |&&(old_object, old_target, old_name): &&(Object, &str, &str)| {
+                    (old_object, object) == (Object::Config, Object::Config)
+                        && before.iter().all(|&(_, _, earlier_name)| earlier_name != name)
+                        && after.iter().all(|&(_, new_target, new_name)| {
+                            new_name != old_name && new_target != old_target
+                        })
+                        && self.is_next_version(old_name, name)
                 };
                 let old =
                     before.iter().find(is_replaced).or_else(|| before.iter().find(is_rotated));
@@ -124,7 +129,8 @@ impl ContentComparer<'_> {
         Some(normalize_path(&inputs.working_dir.join(&stack.working_dir).join(&file.value)))
     }
 
-    /// Compares the objects with these names in the swarm. The result names no service and no target yet.
+    /// Compares the content of a new config or secret with that of the one that it replaces, given their names in the
+    /// swarm. Returns `None` if either content is unknown. The caller fills in `service` and `target`.
     fn compare(&self, object: Object, old_name: &str, new_name: &str) -> Option<ReplacedContent> {
         let Self { inputs, diff, .. } = self;
         let (section, running, data) = if object == Object::Config {
@@ -141,9 +147,11 @@ impl ContentComparer<'_> {
         let key = self.declaration_of(change)?.name.value.clone();
         let path = self.path_of(change)?;
 
-        // Both sides read a file that Git does not store from the disk, so equal contents prove nothing.
+        // Equal contents only prove something if the old one comes from a real swarm, or from a Git revision (which has
+        // an `impact`) that stores the file. Otherwise, both sides may have read the same file from the disk.
         let has_own_old_content = diff.running.is_real_swarm()
             || (self.old.impact().is_some() && inputs.tree().is_tracked(&path));
+        // The changed lines of a secret are never shown.
         let is_edited_config = object == Object::Config && *old_hash != new_hash;
         let edit = if is_edited_config { self.edit(old_name, new_name, &path) } else { None };
         let remark = if *old_hash != new_hash {

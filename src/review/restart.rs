@@ -68,8 +68,9 @@ impl ReviewedComparison<'_> {
         &self.review.connections().entrances
     }
 
-    /// Returns the actions with which the updates of this deploy stop losing requests.
+    /// Returns advice on how the updates of this deploy stop losing requests, such as by adding a health check.
     pub(crate) fn remedy(&self) -> Vec<String> {
+        // Docker rejects the deploy before it has updated all services, so the updates may not happen at all.
         if self.diff.reach(Stage::Services) != Reach::All {
             return Vec::new();
         }

@@ -22,7 +22,8 @@ pub(super) fn sentences(diff: &Diff, facts: &ChangeFacts) -> Vec<String> {
     // Stopping the writers for a dump is no deploy that starting them would undo.
     let restarts_writers = !facts.restores.pending.is_empty();
 
-    let undoes = of_revert(&reverts).filter(|_| diff.succeeds() && !is_stale && !restarts_writers);
+    let undoes =
+        revert_sentence(&reverts).filter(|_| diff.succeeds() && !is_stale && !restarts_writers);
     let of_branches = of_other_branches(&facts.running.reverts).into_iter();
     undoes.into_iter().chain(of_branches).chain(of_unmerged_code(diff, facts)).collect()
 }
@@ -49,13 +50,16 @@ fn of_unmerged_code(diff: &Diff, facts: &ChangeFacts) -> Vec<String> {
     sentences.collect()
 }
 
-/// Names the services in which a deploy undoes the last one, and says when that was.
-fn of_revert(reverts: &[(&str, &Revert)]) -> Option<String> {
+/// Returns a sentence that says in which services a deploy undoes the last one, and when that was. `reverts` has the
+/// key of each such service. Returns `None` if there is none.
+fn revert_sentence(reverts: &[(&str, &Revert)]) -> Option<String> {
     let age = reverts.iter().map(|(_, it)| it.age).min()?;
     let part = if reverts.iter().all(|(_, it)| it.is_whole) { "" } else { "part of " };
     let services: Vec<_> = reverts.iter().map(|(key, _)| *key).collect();
     let services = join_abbreviated(&services);
 
+    // With a `committed_spec`, a service goes back to its state before a recent commit, and not to its previous spec.
+    // The time of its last update then says nothing about what is undone.
     Some(if reverts.iter().any(|(_, it)| it.committed_spec.is_some()) {
         format!("This deploy undoes {part}the recent changes to {services}.")
     } else {

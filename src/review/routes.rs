@@ -5,11 +5,12 @@ use std::collections::BTreeSet;
 use swarm_plan_lint::behavior::traefik::route_change::RouteChange;
 use swarm_plan_lint::masking::mask::Mask;
 
-/// Returns the changes with their secrets masked. A mask needs the whole secret, so a rule that has one is shown in
-/// place of the address that was cut from it.
+/// Returns copies of the changes to Traefik's routes, with their secrets masked.
 pub(super) fn masked(changes: &[RouteChange], mask: &Mask) -> Vec<RouteChange> {
     let names = |all: &BTreeSet<String>| all.iter().map(|it| mask.redact(it)).collect();
     let masked = |change: &RouteChange| {
+        // The address is cut from a rule such as ``Host(`a`) && Path(`/b`)``, and can have just a part of a secret,
+        // which the mask would miss. So if the rule has a secret, show the masked rule in place of the address.
         let rule = mask.values(&change.route.rule);
         let address = if rule == change.route.rule { mask.redact(&change.address) } else { rule };
         RouteChange {

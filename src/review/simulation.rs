@@ -187,7 +187,8 @@ impl<'a> SwarmPlan<'a> {
             && !matches!(services[index].one_shot(services), Some(OneShot::Job | OneShot::Once))
     }
 
-    /// Returns who notices that a service is down, including the services whose files were not read.
+    /// Returns who notices that a service is down: its callers and its public routes. To those from the stack files, it
+    /// adds what the failure model knows about the whole swarm, including the services whose files were not read.
     pub(crate) fn dependents(&self) -> Dependents<'a> {
         let services = &self.plan.services;
         let mut dependents = self.connections.dependents();
@@ -201,6 +202,8 @@ impl<'a> SwarmPlan<'a> {
             }
         }
 
+        // If the files don't name the proxy of a route, the failure model may. The route depends on it only if no other
+        // proxy can forward it.
         for route in self.connections.routes.iter().filter(|it| it.proxy.is_none()) {
             if let Some([only]) =
                 self.plan.place_of(&route.service).map(|it| self.failures.proxies_of(it))

@@ -18,6 +18,9 @@ impl SinglePoints {
     }
 }
 
+/// Finds the single points of failure: the nodes whose failure loses the quorum, or leaves down a service that has
+/// clients.
+///
 /// Returns `None` if the question has no useful answer: for one node, for assumed nodes, and without a quorum.
 pub(crate) fn of(planned: &SwarmPlan) -> Option<SinglePoints> {
     let SwarmPlan { plan, failures, assumed_nodes, .. } = *planned;
@@ -26,6 +29,7 @@ pub(crate) fn of(planned: &SwarmPlan) -> Option<SinglePoints> {
     }
 
     let routes = planned.dependents().routes;
+    // Clients come through a public route, a proxy, a published port, or another service that keeps running.
     let has_clients = |index: usize| {
         let service = &plan.services[index];
         routes.contains_key(service.name)
@@ -33,6 +37,8 @@ pub(crate) fn of(planned: &SwarmPlan) -> Option<SinglePoints> {
             || service.spec.endpoint_spec.iter().any(|it| !it.ports.is_empty())
             || failures.callers_of(index).any(|it| planned.keeps_running(it))
     };
+    // The node of a service that Swarm would not replace can be just the plan's choice. That node is then only
+    // `assumed`.
     let is_surely_here = |index: &usize| failures.guessed(*index).is_none_or(|it| !it.stays_down);
 
     let mut points = SinglePoints::default();
@@ -40,6 +46,7 @@ pub(crate) fn of(planned: &SwarmPlan) -> Option<SinglePoints> {
         let Lost::Node(node) = failure.lost else { continue };
         let effect = failures.effect(plan, failure);
         let down = effect.staying_down();
+        // Nobody misses one member of a replicated store, such as `etcd1`, while most of its peers run.
         let is_missed = |service: &usize| {
             (effect.stopped_proxies.contains(service) || has_clients(*service))
                 && !is_covered_by_peers(*service, &down, planned)

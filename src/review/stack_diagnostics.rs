@@ -61,7 +61,8 @@ impl<'a> StackDiagnostics<'a> {
         let text = &self.sources.get(place.source).text;
         let reason = text.get(place.range())?.trim();
 
-        // A comment that explains a secret can repeat it.
+        // A comment that explains a secret can repeat it. Look for the secrets that are written within `NEAR` bytes of
+        // the comment, using the sorted `spans`, and for all that are known by their `values`.
         let start = place.start().saturating_sub(NEAR);
         let end = place.end().saturating_add(NEAR);
         let spans = &self.hidden.spans;
@@ -71,7 +72,7 @@ impl<'a> StackDiagnostics<'a> {
 
         let values = self.hidden.values.iter().map(String::as_str);
         let mut secrets = near.filter_map(|it| text.get(it.range())).chain(values);
-        let tells = self.is_hidden(place) || secrets.any(|it| reason.contains(it));
-        (!reason.is_empty() && !tells).then_some(reason)
+        let reveals_secret = self.is_hidden(place) || secrets.any(|it| reason.contains(it));
+        (!reason.is_empty() && !reveals_secret).then_some(reason)
     }
 }

@@ -104,7 +104,10 @@ pub(super) fn weighed(
     described.collect()
 }
 
-/// Shows the placeholders in the texts of some findings as the stack file has them, and masks the `hidden` secrets.
+/// Rewrites the texts of some findings to show placeholders as the stack file has them. The analysis knows a template's
+/// `{{ site.domain }}` by the stand-in `${site_domain}`, which the user would not recognize.
+///
+/// The restored text comes from the file, so the `hidden` secrets are masked again. `None` stands for `--show-secrets`.
 pub(super) fn restore_placeholders(
     findings: &mut [ReportedFinding],
     stand_ins: &StandIns,

@@ -48,12 +48,7 @@ pub(crate) fn wrap_to(text: &str, column: usize, indent: usize, most: usize) -> 
         .word_splitter(WordSplitter::NoHyphenation)
         .break_words(false);
     // The caller has already written the start of the first line.
-    textwrap::wrap(text, options)
-        .join(
-            "
-",
-        )
-        .split_off(column)
+    textwrap::wrap(text, options).join("\n").split_off(column)
 }
 
 /// Escapes `text` and wraps it to `most` columns. `lead` begins the first line and sets the

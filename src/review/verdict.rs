@@ -6,15 +6,20 @@ use swarm_plan_lint::analysis::verdict::{
     Blame, DeployFailure, Effect, Entry, FailureReason, Objection, Policy, Verdict,
 };
 
-/// Decides the verdict. The status is [`DeployStatus::Fails`] exactly if the command fails because of a problem.
+/// Decides the verdict of a command: the status that it prints, and its reason to fail, if any. `entries` are the
+/// problems that it has found, and `policy` says which of them count.
+///
+/// The status is [`DeployStatus::Fails`] exactly if the command fails because of a problem.
 pub(crate) fn decide(entries: &[Entry], policy: Policy) -> Verdict {
+    // A failing deploy need not fail the command. For example, `diff --new` passes if the stack already failed before.
     let (failing, passing): (Vec<_>, Vec<_>) = entries
         .iter()
         .filter(|it| it.weight.effect().is_failure())
         .partition(|it| policy.rejects_deploy(it.weight));
     let reason = reason_to_fail(entries, &failing, policy);
 
-    // These objections ask whether something differs, so they say nothing about the state of the stacks.
+    // These objections, as from `diff --exit-code`, only say that something differs. They fail the command, but say
+    // nothing about the state of the stacks.
     let status = match reason {
         None
         | Some(FailureReason::Objection(
@@ -23,6 +28,7 @@ pub(crate) fn decide(entries: &[Entry], policy: Policy) -> Verdict {
         Some(_) => DeployStatus::Fails,
     };
 
+    // The verdict still names a failing deploy that the policy lets pass, if the change affects its stack.
     let tolerated: Vec<_> = passing.into_iter().filter(|it| it.weight.is_of_change()).collect();
     Verdict::new(status, reason, worst_failure(&tolerated))
 }
@@ -42,6 +48,7 @@ pub(crate) fn of_command(entries: &[Entry], policy: Policy) -> Verdict {
     verdict
 }
 
+/// Returns why a command got its verdict, as a clause that follows "because" in the debug log.
 fn explanation(verdict: &Verdict) -> String {
     match (verdict.reason(), verdict.status()) {
         (Some(FailureReason::Deploy(it)), _) => {
@@ -72,11 +79,16 @@ fn reason_to_fail(entries: &[Entry], failing: &[&Entry], policy: Policy) -> Opti
     }
 }
 
+/// Sums up the most serious of some failing deploys, with the stacks that fail in this way. Returns `None` if there are
+/// no `entries`.
+///
+/// They are ranked first by *blame*, which is how closely a problem is tied to the change, and then by their effect.
 fn worst_failure(entries: &[&Entry]) -> Option<DeployFailure> {
     let rank = |entry: &Entry| (entry.weight.blame(), entry.weight.effect());
     let (blame, effect) = entries.iter().map(|it| rank(it)).max()?;
 
-    // A report shows no finding of an unchanged stack, so the verdict has to name each one that fails.
+    // A blame below `Past` means that the change does not touch the stack. A report shows no finding of such a stack,
+    // so the verdict has to name each one that fails, whatever the effect.
     let is_unchanged = blame < Blame::Past;
     let is_alike =
         |it: &&&Entry| rank(it) == (blame, effect) || (is_unchanged && it.weight.blame() == blame);
@@ -86,6 +98,7 @@ fn worst_failure(entries: &[&Entry]) -> Option<DeployFailure> {
     let has_effect = |stack: &String| {
         entries.iter().any(|it| it.stack == *stack && it.weight.effect() == effect)
     };
+    // If the stacks fail in different ways, don't claim that Docker rejects them all.
     let effect = if stacks.iter().all(has_effect) { effect } else { Effect::Breaks };
     Some(DeployFailure { effect, blame, stacks: stacks.into_iter().collect() })
 }

@@ -11,17 +11,26 @@ pub(super) struct Route {
     pub path: Option<String>,
 }
 
-/// Returns a route for each host of each site that forwards to the tasks of the service.
+/// Returns the public routes that `caddy-docker-proxy` makes from the labels of a service: one for each host of each
+/// site that forwards to its tasks. These labels give `example.org` with the path `/api`:
+///
+/// ```yaml
+/// caddy: example.org
+/// caddy.handle: /api/*
+/// caddy.handle.reverse_proxy: "{{upstreams 80}}"
+/// ```
 pub(super) fn routes(service: &Service) -> Vec<Route> {
     let labels = Labels::of(service);
 
     let mut routes = Vec::new();
     for (name, upstreams) in labels.pairs.iter().filter(|(_, value)| value.contains("upstreams")) {
+        // The first part of a label's name is its site, such as `caddy` or `caddy_1`.
         let Some((site, _)) = name.split_once('.').filter(|(site, _)| is_site(site)) else {
             continue;
         };
 
-        // The directive, or a block around it such as `handle`, can start with a matcher.
+        // The directive, or a block around it such as `handle`, can start with a matcher: a path, or a name such as
+        // `@api`. The innermost one of each kind counts.
         let blocks = name.rmatch_indices('.').map(|(dot, _)| &name[..dot]).filter(|it| *it != site);
         let texts = [*upstreams].into_iter().chain(blocks.filter_map(|block| labels.get(block)));
         let mut matchers = texts.filter_map(|text| text.split_whitespace().next());

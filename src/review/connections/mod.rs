@@ -120,14 +120,17 @@ pub(crate) struct CallingStack<'a> {
 }
 
 impl Connections {
-    /// Collects the calls and routes of a stack, and those of other stacks that lead to it. The stacks
-    /// for which `has_own_table` holds are left to [`Self::extend`].
+    /// Collects the calls of the services in the stack `own`, the calls to them from other stacks, and the public
+    /// routes that depend on them. Secrets are masked.
+    ///
+    /// If `has_own_table` holds for another stack, the report collects its connections separately, so they are skipped.
     pub(crate) fn of(own: CallingStack, has_own_table: impl Fn(&str) -> bool) -> Self {
         let mut calls: Vec<ShownCall> =
             own.calls.connections().map(|it| ShownCall::of(it, Some(own.line(it)))).collect();
         let incoming = own.stack.services.iter().flat_map(|it| incoming::to_service(own.stack, it));
         let incoming: Vec<ServiceCall> = incoming
             .filter(|call| {
+                // These calls only might lead here, so check that a service of this stack answers to the host.
                 !has_own_table(&call.caller.stack) && targets(call).any(|it| it.stack == own.name)
             })
             .collect();
@@ -138,6 +141,7 @@ impl Connections {
             PROXIES.iter().flat_map(|it| it.routes(&own, &callers, &has_own_table)).collect();
 
         let dependencies = Dependencies::of(own.stack, own.calls.all());
+        // `extend` also sorts the calls and routes, and removes duplicates.
         let mut connections = Self { dependencies, ..Self::default() };
         connections.extend(Self { calls, routes, ..Self::default() }.masked(own.hidden));
         connections
@@ -176,9 +180,10 @@ impl Connections {
         }
     }
 
-    /// Indexes the connections by the service that they lead to.
+    /// Returns who notices if a service is down: its callers and its public routes, by the name of that service.
     pub(crate) fn dependents(&self) -> Dependents<'_> {
         let mut index = Dependents::default();
+        // A call without a shared network fails anyway, and a service that calls itself is not its own client.
         for call in self.calls.iter().filter(|it| it.shares_network != Some(false)) {
             for service in call.services.iter().filter(|it| **it != call.caller) {
                 index
@@ -189,6 +194,7 @@ impl Connections {
             }
         }
 
+        // A route needs both its proxy and the service behind it.
         for route in &self.routes {
             for service in route.proxy.iter().chain([&route.service]) {
                 index

@@ -45,21 +45,30 @@ impl Downtime {
         matches!(self, Self::Whole(_) | Self::UntilRefresh(_) | Self::UntilRestartOf(_))
     }
 
-    /// Returns what follows from the files alone. The update `stops_all` tasks before it starts one, or keeps some.
+    /// Predicts which requests an update loses from the stack files alone, so without durations. Returns `None` if no
+    /// loss is known.
+    ///
+    /// `entrance` says how requests reach the service. `stops_all` is set if the update stops all tasks before it
+    /// starts a new one.
     pub(super) fn without_simulation(
         spec: &ServiceSpec,
         entrance: &Entrance,
         stops_all: bool,
     ) -> Option<Self> {
         Some(match &entrance.way {
+            // This proxy keeps the addresses of the old tasks, so the outage outlasts even a full stop.
             RequestPath::ResolvedOnce(proxy) => Self::UntilRestartOf(proxy.clone()),
             _ if stops_all => Self::Whole(None),
+            // No way from the outside is known.
             RequestPath::None => return None,
+            // The old task still holds the port on its node, so the new one needs another node.
             RequestPath::HostPort if spec.starts_first() => Self::PortMoves,
             RequestPath::HostPort => Self::OnEachNode(None),
+            // Traefik keeps sending requests to a stopped task until it reads the addresses again.
             RequestPath::Traefik { refresh, is_default, .. } if entrance.lag().is_some() => {
                 Self::StaleRoutes { refresh: *refresh, is_default: *is_default, length: None }
             }
+            // Without a health check, a new task gets requests before it listens.
             _ if entrance.has_health_check == Some(false) => Self::Unready,
             _ => return None,
         })

@@ -65,12 +65,15 @@ impl UpdateForecast {
         let service = &plan.services[update.service];
         // Tasks that the deploy adds or removes do not count.
         let all = update.course.initial_running.min(service.wanted());
+        // This deploy may replace only some tasks. Any other update is a hypothetical later one, which replaces all.
         let change = service.change.as_ref().filter(|_| update.is_deploy);
         let tasks = UpdatedTasks {
             replaced: Some(change.map_or(all, |it| it.replaced as u64)),
             all: Some(all),
         };
 
+        // Start with the prediction from `update_config`, and replace its effect and duration with the simulated ones.
+        // `one_shot` is set for a service that is meant to exit, such as a job.
         let one_shot = service.one_shot(&plan.services);
         let mut forecast = Self::configured(service.spec, tasks, one_shot, entrances);
         forecast.effect = forecast.effect_with(one_shot, downtime_of(entrances, plan, update));
@@ -212,15 +215,18 @@ impl UpdateForecast {
         self.method_beside(None)
     }
 
-    /// Like [`Self::method`], without what the `usual` method of a table already says. The result can be empty.
+    /// Describes how the update proceeds, such as `2 at a time, start-first, 1m55s`, for a row of a table. A batch size
+    /// or an order is left out if it is the `usual` one, which the table states once. The result can be empty.
     pub(crate) fn method_beside(&self, usual: Option<UpdateMethod>) -> String {
         let duration = match self.length {
+            // A single task is described by its order alone.
             _ if self.is_single_task() => None,
             // Without the order before it, a bare duration would read as the downtime.
             UpdateLength::Simulated(length) if self.is_slow() || usual.is_some() => {
                 Some(format!("takes {}", format_duration(length)))
             }
             UpdateLength::Simulated(length) => Some(format_duration(length)),
+            // Without a simulation, only the delays between batches are known. They are worth showing if they are long.
             UpdateLength::AtLeast(length) if self.is_slow() => {
                 Some(format!("takes over {}", format_duration(length)))
             }

@@ -28,43 +28,53 @@ pub(super) struct CommandWriter<'a> {
 }
 
 impl<'a> CommandWriter<'a> {
+    /// Decides how the commands of a deploy in steps reach the swarm: with which `--host` or `--context`, and whether
+    /// through `sudo`. `facts.script_swarm` is set if they are written to a script.
     pub(super) fn new(facts: ReleaseFacts<'a>) -> Self {
         let ReleaseFacts { change, diff, inputs, script_swarm, .. } = facts;
         let method = &inputs.deploy.source.method;
         let selected = inputs.deploy.swarm_selection().map_or(SwarmSelection::DEFAULT, |it| it);
         let has_option = selected.host.is_some() || selected.context.is_some();
 
+        // A `DOCKER_HOST` from a CI secret or an ignored env file must not be written into a script, which therefore
+        // requires that variable from its shell. That is not needed if an option selects the swarm, or if it is local.
         let has_private_host = method.ci_secrets.contains(HOST_VARIABLE)
             || inputs.ignored_values.contains_key(HOST_VARIABLE);
         let needs_host_variable = !has_option
             && has_private_host
             && script_swarm.is_some_and(|it| it.remote_host().is_some());
-        // `sudo` is for the local socket, and would lose the user's own contexts and keys.
+        // The deploy's `sudo` is for the local socket. If the user reaches the swarm in another way, `sudo` would lose
+        // their own contexts and keys.
         let has_own_access = (selected.is_read && has_option)
             || script_swarm.is_some_and(SwarmSelection::may_be_remote);
         Self {
             facts,
             swarm: script_swarm.filter(|_| !needs_host_variable).unwrap_or(selected),
             sudo: if has_own_access { &[] } else { &method.sudo },
+            // A real swarm confirms a guessed name of the stack.
             is_name_guessed: change.prepared.stack.unknown.name && !diff.running.is_real_swarm(),
             needs_host_variable,
         }
     }
 
-    /// Returns a step in words, so far without commands.
+    /// Describes a step of a release in words, such as "deploy db, cache". [`Self::commands`] supplies its commands.
     pub(super) fn step(&self, step: &Step) -> ReleaseStep {
         let specs = self.facts.diff.specs;
+        // Builds a step that changes services. `names` are their names in the swarm, and `shown` those for the
+        // sentence.
         let changing = |action, verb: &str, names: Vec<String>, shown: Vec<&str>| ReleaseStep {
             services: names.iter().map(|it| specs.facts.shown_name(it).to_owned()).collect(),
             changed_services: names,
             ..ReleaseStep::new(action, format!("{verb} {}", shown.join(", ")))
         };
+        // Builds a step that sends the specs of the services with these keys in the stack file.
         let sending = |action, verb, keys: &[&str]| {
             let names: Vec<_> =
                 keys.iter().filter_map(|it| specs.services.get(*it)).map(|it| &it.name).collect();
             let shown = names.iter().map(|it| self.facts.shown_key(it)).collect();
             changing(action, verb, names.into_iter().cloned().collect(), shown)
         };
+        // Builds a step about a lock, the config that holds back the callers of a database until its data is restored.
         let of_lock = |action, verb: &str, database: &str| ReleaseStep {
             services: vec![specs.facts.shown_name(database).to_owned()],
             ..ReleaseStep::new(
@@ -94,9 +104,9 @@ impl<'a> CommandWriter<'a> {
         }
     }
 
-    /// Returns the commands of a `step`.
+    /// Returns the shell commands that carry out one `step` of a release. A step that waits for a person has none.
     pub(super) fn commands(&self, step: &Step) -> Vec<StepCommand> {
-        // With `--prune`, Docker would remove all other services.
+        // A step deploys only some services. With `--prune`, Docker would remove all others.
         let flags = DeployFlags { prune: None, ..self.facts.inputs.deploy.flags() };
         match step {
             Step::Deploy(keys) => {
@@ -106,7 +116,8 @@ impl<'a> CommandWriter<'a> {
                 vec![self.with_stack_file(keys, format!("{watch} -- {}", self.deploy(flags)))]
             }
             Step::RenewLogins(keys) => {
-                // A new lookup could replace the tasks, and nothing would wait for them.
+                // Looking up an unchanged tag again could replace the tasks, and nothing would wait for them. So use
+                // `--resolve-image changed`, unless the deploy has `never`.
                 let never = flags.resolve_image.filter(|it| *it == ResolveImage::Never);
                 let flags =
                     DeployFlags { resolve_image: never.or(Some(ResolveImage::Changed)), ..flags };
@@ -114,6 +125,7 @@ impl<'a> CommandWriter<'a> {
             }
             Step::AwaitDump(_) | Step::AwaitRestore(_) => Vec::new(),
             Step::Lock { database, content } => {
+                // The lock is a config, which holds back the callers of the database until its data is restored.
                 let create = SuggestedCommand::create(self.swarm, Object::Config).behind(self.sudo);
                 let input = SuggestedCommand::local("echo").argument(content);
                 vec![StepCommand {
@@ -124,6 +136,7 @@ impl<'a> CommandWriter<'a> {
             Step::Unlock(database) => vec![self.unlock(database).into()],
             Step::Remove { specs, seconds, .. } => {
                 let names: Vec<_> = specs.iter().map(|it| it.name.as_str()).collect();
+                // `docker service rm` returns before the tasks have stopped, and released their ports and volumes.
                 let wait = seconds.map(|it| format!("sleep {it}"));
                 self.removal(&names).into_iter().chain(wait).map(StepCommand::from).collect()
             }

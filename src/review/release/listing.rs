@@ -23,10 +23,12 @@ impl Release {
         self.notes.iter().cloned().map(CaptionedLines::from).chain(instructions).collect()
     }
 
+    /// Lists the steps as numbered sentences, for a release that has no commands. `reason` says why it has none.
     fn in_words(&self, reason: &str) -> CaptionedLines {
         let lines =
             self.steps.iter().zip(1..).map(|(step, number)| format!("{number}. {}", step.text));
-        // One way is enough, and only the script is sure to have the variables of the deploy.
+        // If the reason already suggests `diff --script`, don't offer a second way. Only that script is sure to have
+        // the variables of the deploy.
         let printing = if reason.ends_with(POINTER_TO_SCRIPT) {
             ""
         } else {
@@ -41,7 +43,8 @@ impl Release {
         }
     }
 
-    /// Returns one command for the steps up to each stop, so that pasting it cannot run past that stop.
+    /// Lists the steps as commands to paste into a shell. They are split at each *stop*, a step that waits for a person
+    /// to dump or restore a database, so that no pasted command can run past it.
     fn in_commands(&self) -> Vec<CaptionedLines> {
         let set_name = if self.has_stack_placeholder { "set STACK to its name, then " } else { "" };
         let count = format_count(self.steps.len(), "step");

@@ -157,8 +157,10 @@ impl ReleaseStep {
 }
 
 impl Release {
-    /// Works out the release of a reviewed `change`. `updated` has the names of the services that it may change, and
-    /// `order` what it requires of their order. `script_swarm` is set if a script is written.
+    /// Works out the *release* of a reviewed `change`: the steps that deploy it in a safe order, and their commands.
+    ///
+    /// `updated` has the names of the services that it may change, and `order` what it requires of their order.
+    /// `script_swarm` is set if the steps are written to a script.
     pub(super) fn of(
         change: ReportableChange,
         review: &DiffReview,
@@ -170,6 +172,7 @@ impl Release {
         let (diff, inputs) = (change.diff(), review.inputs);
         let dependencies = &review.connections.dependencies;
         let facts = ReleaseFacts { change, diff, inputs, dependencies, script_swarm, mask };
+        // There are no steps at all if they would do harm, such as stopping a running migration.
         if let Some(reason) = hazards::find(updated, facts) {
             return Self::withheld(review.label(), reason);
         }
@@ -185,6 +188,8 @@ impl Release {
             ..Self::default()
         };
 
+        // The steps stay without commands if those would not do what the real deploy does, as when a deploy script
+        // renders the stack file first.
         let variables = variables::of_steps(&steps, facts);
         release.obstacle = obstacle::find(&variables, facts);
         if release.obstacle.is_none() {

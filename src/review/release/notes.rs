@@ -11,15 +11,18 @@ use crate::review::release::steps::Step;
 use crate::review::release::stops::unscalable_callers;
 use crate::review::text::join_abbreviated;
 
-/// Returns the sentences about what the `steps` need first, and what they cost.
+/// Returns the notes that precede the `steps` of a release: what the user must do first, and what the steps cost, such
+/// as the downtime of a removed service. Secrets are masked.
 pub(super) fn of_steps(steps: &[Step], facts: ReleaseFacts) -> Vec<String> {
     let waits_for_dump = matches!(steps.first(), Some(Step::AwaitDump(_)));
     let mut notes = Vec::new();
     for step in steps {
         match step {
+            // No step stops for a dump before these databases are replaced, so the user must have made one.
             Step::AwaitRestore(restores) if !waits_for_dump => {
                 notes.extend(last_chance_to_dump(restores, facts));
             }
+            // An heir is a new service that needs the port or the volume of a removed one.
             Step::Remove { specs, is_for_heir, .. } => {
                 notes.extend(
                     specs.iter().filter_map(|it| cost_of_removal(it, *is_for_heir, facts.diff)),
@@ -33,6 +36,7 @@ pub(super) fn of_steps(steps: &[Step], facts: ReleaseFacts) -> Vec<String> {
             | Step::Unlock(_) => {}
         }
     }
+    // Without a health check, the step for one member of a cluster can end before that member is ready.
     notes.extend(members_without_check(facts));
     notes.iter().map(|it| facts.mask.message(it)).collect()
 }

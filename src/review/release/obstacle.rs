@@ -17,41 +17,51 @@ use crate::review::text::join_abbreviated;
 pub(super) const POINTER_TO_SCRIPT: &str =
     "to deploy in steps, put `diff --live --script` in place of its deploy line";
 
-/// Returns the first reason, as a clause that follows "because".
+/// Returns the first reason why the commands of a release would not do what the real deploy does, as a clause that
+/// follows "because".
 ///
 /// For example, if `deploy.sh` renders the stack file first, a command that reads the file directly would deploy
 /// something else. The result is then "deploy.sh prepares its files".
 pub(super) fn find(variables: &StepVariables, facts: ReleaseFacts) -> Option<String> {
     let deploy = &facts.inputs.deploy;
     let script = deploy.script().unwrap_or("its deploy");
+    // If the repository itself deploys with `diff --script`, the script that this run writes is the real deploy.
     let is_the_deploy = facts.script_swarm.is_some() && deploy.is_deployed_by_script();
     if !is_the_deploy && let Some(action) = unrepeatable_action(facts) {
         return Some(format!("{script} {action}"));
     }
+    // Each step reads the files again, which fails for `-c -` and `<(…)`.
     let mut files = deploy.source.files.iter().chain(&deploy.source.env_files);
     if files.any(|it| is_stdin(it) || is_handed_over(it)) {
         return Some("a pipe can be read only once".to_owned());
     }
 
+    // Commands that the user pastes into a shell lack the variables that the deploy script sets.
     let Some(swarm) = facts.script_swarm else {
         let names = Vec::from_iter(&variables.set_by_deploy);
         return (!names.is_empty()).then(|| {
             format!("{script} can set {}; {POINTER_TO_SCRIPT}", join_abbreviated(&names))
         });
     };
-    let elsewhere = if is_the_deploy { None } else { other_place(script, variables, swarm, facts) };
+    let elsewhere = if is_the_deploy {
+        None
+    } else {
+        other_directory_or_swarm(script, variables, swarm, facts)
+    };
     elsewhere
         .or_else(|| doubt_about_environment(deploy).map(str::to_owned))
         .or_else(|| variable_out_of_reach(variables))
 }
 
-/// Says that the deploy `script` runs in another directory than this run, or goes to another `swarm`.
-fn other_place(
+/// Returns a reason to write no release script if the repository's deploy `script` runs in another directory than this
+/// command, or deploys to another `swarm` than the compared one.
+fn other_directory_or_swarm(
     script: &str,
     variables: &StepVariables,
     swarm: &SwarmSelection,
     facts: ReleaseFacts,
 ) -> Option<String> {
+    // The directory matters only if the stack uses `${PWD}`.
     let uses_directory =
         variables.from_shell.contains_key("PWD") || variables.missing.contains("PWD");
     if uses_directory && let Some(directory) = facts.inputs.deploy.other_working_directory() {
@@ -61,7 +71,8 @@ fn other_place(
         ));
     }
 
-    // Discovery has seen the variables of committed files, whose swarm is known without reading them.
+    // An env file that Git ignores can select a swarm. Committed ones need no check here, because the search for stacks
+    // has already taken their variables into account.
     let selections = [(HOST_VARIABLE, &swarm.host), ("DOCKER_CONTEXT", &swarm.context)];
     let (name, _) = selections.into_iter().find(|(name, compared)| {
         facts.inputs.ignored_values.get(*name).is_some_and(|it| Some(it) != compared.as_ref())
@@ -115,9 +126,11 @@ fn unrepeatable_action(facts: ReleaseFacts) -> Option<&'static str> {
     }
 }
 
-/// Returns why the compared values might be those of another environment than the swarm's.
+/// Returns a reason to write no release script if it might deploy the values of one environment, such as staging, to
+/// the swarm of another.
 fn doubt_about_environment(deploy: &StackDeploy) -> Option<&'static str> {
-    // The values of a script come from this shell, but those of the settings depend on the entry that was chosen.
+    // Several environments can share the stack files. Variables from the shell are the same for all of them, but the
+    // `variables` and `env-files` in the settings depend on which one was chosen.
     let has_other_settings = |other: &Arc<DeploySource>| {
         other.listed_variables != deploy.source.listed_variables
             || other

@@ -50,23 +50,28 @@ pub(crate) trait ReviewHashes: Sync {
 }
 
 impl Release {
-    /// Returns the text of the script. The paths in its commands start at `directory`.
+    /// Returns the shell script of `diff --script`, which runs the steps of this release. The paths in its commands
+    /// start at `directory`. Before each step, it checks against the `hashes` that the stack and the swarm are still as
+    /// reviewed.
     pub(crate) fn script(&self, directory: &Path, hashes: &dyn ReviewHashes) -> String {
-        // Only the next review can tell whether a person has done what a stop asks for.
+        // The script ends at the first step that waits for a person, as for a dump. Only the next review can tell
+        // whether they have done it.
         let stop = self.first_stop();
         let step_count = stop.unwrap_or(self.steps.len());
 
         let mut parts = vec![format!("{RELEASE_SCRIPT_START}{HEADER}")];
         parts.extend(self.notes.iter().map(|it| format!("# {}", escape_control_chars(it))));
+        // `verification` is `None` if the steps have no commands.
         if let Some(verification) = self.verification.as_ref().filter(|_| step_count > 0) {
             parts.push(FUNCTIONS.to_owned());
             parts.push(format!("cd {}", shell::word(&directory.to_string_lossy())));
             parts.extend((!self.variables.is_empty()).then(|| self.variables.join("\n")));
-            // The hashes are slow on purpose.
+            // The hashes are slow on purpose, to resist guessing, so compute them in parallel. `None` stands for the
+            // shell function `verify_stack`, which precedes the steps.
             let indexes = std::iter::once(None).chain((0..step_count).map(Some)).collect();
             parts.extend(in_parallel(indexes, |index| match index {
                 None => stack_verification(verification, hashes),
-                Some(index) => block(&self.steps[index..], verification, hashes),
+                Some(index) => step_lines(&self.steps[index..], verification, hashes),
             }));
         }
         parts.push(stop.map_or_else(|| self.ending(), |index| waiting(&self.steps[index], index)));
@@ -101,9 +106,11 @@ fn stack_verification(verification: &Verification, hashes: &dyn ReviewHashes) ->
     format!("verify_stack() {{\n  {command} || exit 1\n}}")
 }
 
-/// Returns the lines of the first of the `remaining` steps. It verifies the services of all, so that a release which
-/// cannot finish ends as early as possible.
-fn block(
+/// Returns the lines of a release script for the first of the `remaining` steps, which must not be empty.
+///
+/// They first verify that the stack and the running services still have the `hashes` of the review. That covers the
+/// services of the later steps too, so that a release which cannot finish ends as early as possible.
+fn step_lines(
     remaining: &[ReleaseStep],
     verification: &Verification,
     hashes: &dyn ReviewHashes,
@@ -114,6 +121,7 @@ fn block(
     let verify_swarm =
         verification.swarm.clone().option("--hash", &hashes.of_services(&names)).arguments(&names);
 
+    // `verify_stack`, `begin` and `fail` are shell functions at the top of the script.
     let mut lines = vec![
         "verify_stack".to_owned(),
         format!("{verify_swarm} || exit 1"),

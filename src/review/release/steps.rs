@@ -60,7 +60,10 @@ impl<'a> Step<'a> {
     }
 }
 
-/// Returns the steps that deploy the `updated` services in an `order`, with the stops and the removals between them.
+/// Returns the steps that deploy the `updated` services in an `order`, with the removals and the waits between them.
+///
+/// If a database will start without its data, a person has to restore it. Until then, that restore is `pending`, and a
+/// *lock*, which is a config, holds back the callers. It is `abandoned` if the deploy goes back to the old storage.
 pub(super) fn in_order<'a>(
     updated: &BTreeSet<&'a str>,
     order: &Dependencies,
@@ -71,9 +74,11 @@ pub(super) fn in_order<'a>(
         diff.specs.services.iter().map(|(key, it)| (&*it.name, &**key)).collect();
     let Restores { pending, abandoned } = facts.restores();
     let is_restored = |name: &str| pending.iter().any(|it| it.database == name);
-    // A new lookup of its tag could restart a database in the middle of the restore.
+    // A service also gets a step if its tag may have moved. A database that awaits its restore is exempt, because a new
+    // lookup of its tag could restart it in the middle of that.
     let moving = with_moving_tags(facts).filter(|it| !is_restored(it));
     let mut released: BTreeSet<&str> = updated.iter().copied().chain(moving).collect();
+    // If only secrets or configs change, some service has to be deployed to send them.
     if released.is_empty() {
         released.extend(carrier_of_objects(diff));
     }
@@ -82,14 +87,17 @@ pub(super) fn in_order<'a>(
     let mut deploy = |services: &BTreeSet<&'a str>| {
         let mut steps = Vec::new();
         for names in order.steps(services) {
+            // An old service whose port or volume this step needs has to go first.
             steps.extend(removal_for_heirs(&names, &mut pruned, diff));
             steps.push(Step::Deploy(names.iter().filter_map(|it| keys.get(it).copied()).collect()));
+            // Once a database is back on its old storage, its lock can go.
             let returned = abandoned.iter().filter(|it| names.contains(&&*it.returning));
             steps.extend(returned.map(|it| Step::Unlock(&it.database)));
         }
         steps
     };
 
+    // The services that need such a database come after its restore, but the database itself is deployed before.
     let (held_back, free): (BTreeSet<&str>, _) = released.iter().copied().partition(|name| {
         !is_restored(name) && pending.iter().any(|it| waits_for(name, it, order))
     });
@@ -100,11 +108,11 @@ pub(super) fn in_order<'a>(
     });
     let awaited: Vec<_> = awaited.collect();
 
-    let mut steps = before_databases(&released, facts);
+    let mut steps = before_deploys(&released, facts);
     steps.extend(deploy(&free));
     steps.extend((!awaited.is_empty()).then_some(Step::AwaitRestore(awaited)));
     steps.extend(deploy(&held_back));
-    // The other services answer their callers and their routes until the new version has taken over.
+    // Remove the other old services last, so that they answer requests until the new version has taken over.
     if !pruned.is_empty() {
         steps.push(Step::Remove { specs: pruned, is_for_heir: false, seconds: None });
     }
@@ -115,22 +123,28 @@ pub(super) fn in_order<'a>(
     steps
 }
 
-/// Returns the steps that precede all deploys: the stop for the dumps, and the changes of locks.
-fn before_databases<'a>(released: &BTreeSet<&str>, facts: ReleaseFacts<'a>) -> Vec<Step<'a>> {
+/// Returns the steps that precede all deploys if a database leaves its data behind: waiting for a dump, and creating or
+/// removing *locks*. A lock is a config that holds back the callers of a database until a person has restored its data.
+///
+/// `released` has the names of the services that the later steps deploy.
+fn before_deploys<'a>(released: &BTreeSet<&str>, facts: ReleaseFacts<'a>) -> Vec<Step<'a>> {
     let Restores { pending, abandoned } = facts.restores();
     let mut steps = Vec::new();
+    // A dump is only complete once no service writes to the database.
     if pending.iter().any(Restore::waits_for_writers) {
         steps.push(Step::AwaitDump(pending.iter().filter(|it| it.needs_dump).collect()));
     }
 
-    // A job that is killed after it has replaced the database must leave the lock. A comparison with Git cannot know
-    // whether one exists.
+    // Create the missing locks first, so that they exist even if the job is killed right after it has replaced the
+    // database. That needs a real swarm, because a comparison with Git cannot know whether a lock exists.
     if facts.diff.running.is_real_swarm() {
         let locks = pending.iter().filter_map(|it| {
             Some(Step::Lock { database: &it.database, content: it.new_lock.as_ref()? })
         });
         steps.extend(locks);
     }
+    // A restore is abandoned if its database goes back to the old storage. The lock is removed after the deploy of that
+    // service, or here if no step deploys it.
     let unmoved = abandoned.iter().filter(|it| !released.contains(&*it.returning));
     steps.extend(unmoved.map(|it| Step::Unlock(&it.database)));
     steps
@@ -196,8 +210,10 @@ fn pruned<'a>(diff: &Diff<'a>) -> Vec<&'a ServiceSpec> {
     removed.filter_map(|it| diff.running.service(&it.name)).map(|it| &it.spec).collect()
 }
 
-/// Returns the step that removes those of the `pruned` services whose ports or storage the services with these `names`
-/// need, and takes them out of the list.
+/// Returns the step that makes room for the services with these `names`, which the next step deploys.
+///
+/// `pruned` has the old services that `--prune` removes. An *heir* of one needs its published port or its storage, and
+/// so cannot start beside it. Each old service with an heir among `names` moves from `pruned` into the step.
 fn removal_for_heirs<'a>(
     names: &[&str],
     pruned: &mut Vec<&'a ServiceSpec>,
@@ -210,6 +226,7 @@ fn removal_for_heirs<'a>(
             .collect::<Vec<_>>()
     };
     let specs: Vec<_> = pruned.extract_if(.., |it| !heirs_in_step(it).is_empty()).collect();
+    // `docker service rm` returns before the tasks have stopped, so wait if an heir needs their storage or host port.
     let awaited =
         specs.iter().filter(|it| heirs_in_step(it).iter().any(|heir| heir.waits_for_tasks));
     let seconds = awaited.map(|it| seconds_to_stop(it)).max();

@@ -13,7 +13,8 @@ use crate::review::text::join_with_and;
 /// Every move stops the release, even one to a volume that somebody has filled.
 const MAY_BE_COPIED: &str = "A volume that already has the data needs no restore.";
 
-/// Returns the stop for the dump of some databases.
+/// Returns the step at which a release waits for a person to dump some databases, with the instructions for that. Their
+/// *writers*, the replicated services that call them, have to stop first.
 pub(super) fn for_dump(
     restores: &[&Restore],
     writer: &CommandWriter,
@@ -22,6 +23,7 @@ pub(super) fn for_dump(
     let databases =
         join_with_and(&restores.iter().map(|it| facts.shown_key(&it.database)).collect::<Vec<_>>());
     let writers = writers_of(restores);
+    // A writer that is already scaled to 0 needs no command, but can still have a task that has yet to stop.
     let (scaled, stopping): (Vec<_>, Vec<_>) = writers.into_iter().partition(|it| it.replicas > 0);
 
     let mut instructions = Vec::new();
@@ -33,6 +35,7 @@ pub(super) fn for_dump(
     }
     let stopping = stopping.iter().filter(|it| it.has_task).map(|it| &it.name);
     instructions.extend(with_names("These writers still have a running task:", stopping, facts));
+    // Jobs and global services might write too, but cannot be scaled to 0.
     instructions.extend(unscalable_callers(restores, facts).map(CaptionedLines::from));
     instructions.push(MAY_BE_COPIED.to_owned().into());
     stop(
@@ -43,7 +46,8 @@ pub(super) fn for_dump(
     )
 }
 
-/// Returns the stop for the restore of some databases.
+/// Returns the step at which a release waits for a person to restore the data of some databases, with the instructions
+/// for that.
 pub(super) fn for_restore(
     restores: &[&Restore],
     writer: &CommandWriter,
@@ -55,10 +59,13 @@ pub(super) fn for_restore(
         .collect();
 
     let mut instructions = vec![MAY_BE_COPIED.to_owned().into()];
+    // A lock is a config that holds back the callers of a database. The steps create one only for a real swarm.
     if facts.diff.running.is_real_swarm() {
         let removals = restores.iter().map(|it| writer.unlock(&it.database)).collect();
         instructions.push(with_commands("After the restore, remove the lock:", removals));
     }
+    // The callers that write to the database were scaled to 0 for the dump. The later steps start only those of this
+    // stack again.
     let is_foreign = |name: &&String| {
         facts
             .diff
@@ -87,9 +94,11 @@ pub(super) fn unscalable_callers(restores: &[&Restore], facts: ReleaseFacts) -> 
     with_names(caption, callers, facts).map(|it| it.text)
 }
 
-/// Says where the data of a `restore` belongs, and where its old files are. The text starts with a space, or is empty.
+/// Says where the data of a database is to be restored, and where its old files are, as in " into new (the old files
+/// stay in old)". The text starts with a space, or is empty.
 fn place(restore: &Restore, facts: ReleaseFacts) -> String {
     let shown = |storage: &str| facts.mask.redact(storage);
+    // If an earlier deploy has moved the database, its old storage is not known, so name only its present volume.
     let Some(LeftData { storage, destination, .. }) = &restore.data else {
         let spec = facts.diff.specs.services.values().find(|it| it.name == restore.database);
         let mount = spec.and_then(DataDirectory::of).and_then(|it| it.mount);

@@ -57,14 +57,17 @@ pub(super) fn note(variables: &StepVariables) -> Option<String> {
     (!names.is_empty()).then(|| format!("Export {list} before you run the steps."))
 }
 
-/// Returns the shell commands that fail if one of the `variables` is missing, or that give it the reviewed value.
+/// Returns the `export` commands that precede the steps of a release, so that those see the same `variables` as the
+/// review did. Each command sets a variable, or fails if the shell lacks it.
+///
+/// With `needs_host_variable`, the address of the swarm is private, so `DOCKER_HOST` is required too.
 pub(super) fn commands(
     variables: &StepVariables,
     needs_host_variable: bool,
     facts: ReleaseFacts,
 ) -> Vec<String> {
     let complaint = if facts.script_swarm.is_some() { LACKING } else { "" };
-    // A variable that is set, but not exported, would get its default.
+    // `${NAME?}` fails if the variable is not set. It is exported too, or else the stack would use its default.
     let require = |name: &str| format!("export {name}=\"${{{name}?{complaint}}}\"");
     let default = |name: &str, value: &str| format!("export {name}=\"${{{name}-{value}}}\"");
     let assign = |name: &str, value: &str| format!("export {name}={}", shell::word(value));
@@ -73,14 +76,17 @@ pub(super) fn commands(
     commands.extend(variables.missing.iter().map(|name| require(name)));
     for (name, value) in &variables.from_shell {
         commands.push(if name == "PWD" {
-            // `cd` replaces it, and resolves links that the reviewed value can have.
+            // The `cd` of a script replaces `PWD`, and resolves links that the reviewed value can have.
             assign(name, &value.text)
         } else if is_public_tag(name, value, facts) && shell::word(&value.text) == value.text {
+            // An image tag that the report shows anyway may be written out, if it needs no quoting.
             default(name, &value.text)
         } else {
+            // Any other value might be a secret, so it has to come from the shell.
             require(name)
         });
     }
+    // A script also sets the `variables` of the settings, which its commands don't read themselves.
     if facts.script_swarm.is_some() {
         commands.extend(variables.listed.iter().map(|(name, value)| assign(name, value)));
     }
