@@ -211,6 +211,7 @@ impl Locator<'_> {
         })
     }
 
+    /// Converts an automatic fix to a SARIF `fix` object, which groups the edits by file.
     fn fix(&self, fix: &Fix) -> Value {
         let mut files: IndexMap<SourceId, (Value, Vec<Value>)> = IndexMap::new();
         for edit in &fix.edits {

@@ -11,7 +11,10 @@ use crate::review::location::place;
 use crate::review::stable_hash::conflict_fingerprint;
 use crate::review::stack_diagnostics::StackDiagnostics;
 
-/// Converts the findings of `stacks`, except copies. The paths in the fingerprints are relative to `folder`.
+/// Converts the findings of `stacks` to the form in which a JSON report saves them, so that a baseline can be matched
+/// with them. The paths in the fingerprints are relative to `folder`.
+///
+/// A *copy* is a finding that another stack has too, and that is listed there. Copies are left out.
 pub(crate) fn in_saved_form(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {
     // Copies get no fingerprint, but count among the equal findings of their stack.
     let parts: Vec<(Vec<_>, Vec<_>)> = stacks
@@ -24,6 +27,7 @@ pub(crate) fn in_saved_form(stacks: &[StackReport], folder: &Path) -> Vec<SavedF
         unshown: copies,
         ..StackDiagnostics::new(&stack.sources, listed)
     });
+    // Build the report that `check` would, so that the fingerprints are the same.
     let reported = views.map(ReportedStack::of_findings).collect();
     let options = CheckOptions { folder, ..CheckOptions::default() };
     let prints = CheckReport::new(reported, Verdict::default(), options).fingerprints();

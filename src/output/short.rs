@@ -9,9 +9,11 @@ use termcolor::WriteColor;
 use crate::output::{CheckReport, escape_control_chars};
 use crate::review::location::place;
 
+/// Writes one line for each finding: `file:line:column: severity: message [rule]`. Secrets are masked.
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     for stack in report.masked_stacks() {
         for finding in stack.diagnostics {
+            // Several stacks can share a file, so the line may have to say which of them have the finding.
             let labels = finding
                 .only_in()
                 .map_or_default(|it| format!("; in {}", escape_control_chars(&it)));

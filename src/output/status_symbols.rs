@@ -127,6 +127,10 @@ impl<W> Signs<W> {
         Self { out, plain: false, excess: 0, last: '\n' }
     }
 
+    /// Returns `text` with ASCII in place of our symbols, such as `->` for `→`.
+    ///
+    /// A longer replacement would shift the later columns of a table. `excess` counts the columns that the line has
+    /// gained, and that many spaces are dropped from the padding that follows.
     fn replaced(&mut self, text: &str) -> String {
         let mut done = String::with_capacity(text.len());
         for c in text.chars() {
@@ -134,6 +138,7 @@ impl<W> Signs<W> {
             match form {
                 _ if c == '\n' => self.excess = 0,
                 Some(form) => self.excess += form.len() - 1,
+                // The first space of a run stays, so that words remain apart.
                 None if c == ' ' && self.last == ' ' && self.excess > 0 => {
                     self.excess -= 1;
                     continue;

@@ -57,7 +57,7 @@ pub(super) fn write_swarm(
     if let Some(remaining) = planned.on_remaining_nodes()
         && remaining.plan.updates.iter().any(|it| wording::updates_server(plan, it))
     {
-        details(out, "Updates", |out| updates(&remaining, out))?;
+        details(out, "Updates", |out| write_updates(&remaining, out))?;
     }
     if planned.hides_nodes() { Ok(()) } else { node_sections(planned, out) }
 }
@@ -100,6 +100,7 @@ fn node_sections(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     if !plan.addresses.is_empty() {
         details(out, "Addresses", |out| table(&human::addresses(plan, fault), out))?;
     }
+    // With `--down` or `--drain`, only the nodes that are left have room for more replicas.
     if let Some(remaining) = planned.on_remaining_nodes()
         && !remaining.plan.capacities.is_empty()
     {
@@ -108,11 +109,16 @@ fn node_sections(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the section "Updates": what happens to each service if its new version crashes, how long all updates take,
+/// and a chart of them.
+fn write_updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     let plan = planned.plan;
+    // A migration or a cron job is meant to exit, so only servers are listed.
     for update in plan.updates.iter().filter(|it| wording::updates_server(plan, it)) {
         let name = escape_markdown(plan.shown_name(update.service));
         writeln!(out, "- {name}: {}", rich(&wording::crash(plan, update, planned.entrances)))?;
+        // An obstacle that `blocks` the update already has a finding, unless it only arises after `--down` or
+        // `--drain`.
         for (_, text) in wording::dead_ends(plan, update)
             .into_iter()
             .filter(|(blocks, _)| plan.what_if.is_some() || !blocks)
@@ -120,9 +126,11 @@ fn updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
             writeln!(out, "  - {} {}", StatusSymbol::Risk.emoji(), rich(&text))?;
         }
     }
+    // The times come from the simulation, so they are left out if that ran on made-up nodes which the report hides.
     if planned.hides_nodes() {
         return Ok(());
     }
+    // The total assumes that every update works, so it is left out if an error breaks a service.
     if let Some(total) = wording::total_duration(planned).filter(|_| planned.broken.is_empty()) {
         writeln!(out, "\n{total}")?;
     }

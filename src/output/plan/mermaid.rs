@@ -11,21 +11,21 @@ use crate::output::plan::chart::{in_order_of_update, ordinal};
 use crate::output::plan::wording::updates_server;
 
 /// The maximum number of nodes or tasks in a diagram. More would be unreadable.
-const MOST: usize = 60;
+const MAX_READABLE: usize = 60;
 
 /// Writes a flowchart of the zones, their nodes, and the services on each node.
 pub(super) fn nodes(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
-    if plan.cluster.nodes.len() > MOST {
+    if plan.cluster.nodes.len() > MAX_READABLE {
         return Ok(());
     }
 
     writeln!(out, "```mermaid\nflowchart TB")?;
-    let full = zones(plan, out)?;
+    let fully_reserved = zones(plan, out)?;
     services(plan, out)?;
 
     writeln!(out, "  classDef bad fill:#fdd,stroke:#c00,color:#600")?;
-    if !full.is_empty() {
-        writeln!(out, "  class {} bad", full.join(","))?;
+    if !fully_reserved.is_empty() {
+        writeln!(out, "  class {} bad", fully_reserved.join(","))?;
     }
     writeln!(out, "```")
 }
@@ -100,6 +100,7 @@ fn services(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
 
 /// Writes a Gantt chart of when the old and the new tasks run.
 pub(super) fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
+    // A stuck update has no end to draw, and a migration or a cron job has no downtime to show.
     let drawn = plan.updates.iter().filter(|it| it.course.done_at.is_some());
     let drawn: Vec<_> = drawn.filter(|it| updates_server(plan, it)).collect();
     if drawn.is_empty() {
@@ -113,7 +114,8 @@ pub(super) fn updates(plan: &Plan, out: &mut dyn Write) -> io::Result<()> {
         "\n```mermaid\ngantt\n  dateFormat YYYY-MM-DD HH:mm:ss.SSS\n  axisFormat {axis}"
     )?;
 
-    let mut room = MOST;
+    // The limit on the number of tasks is for the whole chart, not for each service.
+    let mut room = MAX_READABLE;
     for update in drawn {
         writeln!(out, "  section {}", label(plan.shown_name(update.service)))?;
         for (position, track) in in_order_of_update(update).into_iter().take(room).enumerate() {

@@ -104,22 +104,27 @@ fn inner(row: &Row, group: &str, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "}}")
 }
 
+/// Writes the Terraform rule that opens a published port of a security `group`, once for each network of its `clients`.
 fn outer(row: &Row, group: &str, clients: &ClientAccess, out: &mut dyn Write) -> io::Result<()> {
     let name = format!("published_{}", label(row));
+    // The suffix keeps this resource apart from one for the same port number in the routing mesh.
     let name = if matches!(row.purpose, Purpose::Host(_)) { format!("{name}_host") } else { name };
     writeln!(out, "\nresource \"aws_vpc_security_group_ingress_rule\" \"{name}\" {{")?;
 
-    let either = |is: &str, other: &str| format!("strcontains(each.value, \":\") ? {is} : {other}");
-    let mut them = vec![
+    // A rule takes either `cidr_ipv4` or `cidr_ipv6`. Only an IPv6 network has a colon.
+    let if_ipv6 = |then: &str, otherwise: &str| {
+        format!("strcontains(each.value, \":\") ? {then} : {otherwise}")
+    };
+    let mut fields = vec![
         ("for_each", format!("toset({})", clients_of(row, clients))),
         ("security_group_id", format!("aws_security_group.{group}.id")),
-        ("cidr_ipv4", either("null", "each.value")),
-        ("cidr_ipv6", either("each.value", "null")),
+        ("cidr_ipv4", if_ipv6("null", "each.value")),
+        ("cidr_ipv6", if_ipv6("each.value", "null")),
     ];
-    them.extend(protocol(row));
-    them.push(("description", text(&words::plain(&row.purpose))));
+    fields.extend(protocol(row));
+    fields.push(("description", text(&words::plain(&row.purpose))));
 
-    arguments(out, "  ", &them)?;
+    arguments(out, "  ", &fields)?;
     writeln!(out, "}}")
 }
 

@@ -6,6 +6,7 @@ use termcolor::WriteColor;
 
 use crate::output::ports::{PortsReport, words};
 
+/// Writes the report of `ports` for a terminal: a table of ports for each swarm, and then the verdict.
 pub(super) fn write(report: &PortsReport, out: &mut dyn WriteColor) -> io::Result<()> {
     report.swarms.write_text(&report.conclusion(), report.width, out, |ports, page| {
         let table = words::table(ports);
@@ -13,6 +14,7 @@ pub(super) fn write(report: &PortsReport, out: &mut dyn WriteColor) -> io::Resul
         if !table.rows.is_empty() {
             page.table(&table)?;
         } else if report.swarms.are_several() {
+            // Each of several swarms has a heading, which needs something below it.
             page.line(0, words::NO_PORTS)?;
         }
 

@@ -21,6 +21,7 @@ pub(super) fn head(out: &mut dyn Write, tool: &str, what: &str) -> io::Result<()
 
 /// Writes a comment that lists the published ports, which `tool` cannot block.
 pub(super) fn published(matrix: &Matrix, tool: &str, out: &mut dyn Write) -> io::Result<()> {
+    // The inner ports are those between the nodes. All others are published by a service.
     let outer: Vec<&Row> = matrix.rows.iter().filter(|it| !it.purpose.is_inner()).collect();
     if outer.is_empty() {
         return Ok(());

@@ -33,6 +33,7 @@ fn allow_nodes(rows: &[&Row], indent: &str, out: &mut dyn Write) -> io::Result<(
                 "{indent}\tufw allow from \"$node\" to any port {} proto {transport} comment '{comment}'",
                 words::numbers(&row.ports, ":")
             )?,
+            // ESP, the protocol of encrypted overlay networks, has no ports.
             None => {
                 writeln!(out, "{indent}\tufw allow proto esp from \"$node\" comment '{comment}'")?;
             }

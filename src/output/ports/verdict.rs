@@ -10,7 +10,8 @@ use crate::output::ports::{PortsNodes, SwarmPorts};
 use crate::output::swarm_report::{SwarmResult, Swarms, VerdictSubject};
 use crate::review::text::join_abbreviated;
 
-/// Returns the result of the swarms with the most serious outcome.
+/// Returns the result for the last line of `ports`: the most serious outcome, the stacks that it is about, and the
+/// number of other swarms with a problem.
 pub(super) fn result(swarms: &Swarms<SwarmPorts>) -> Option<SwarmResult> {
     let outcome = swarms.contents().map(SwarmPorts::outcome).min_by_key(|it| rank(*it))?;
     let (mut labels, mut worst): (Vec<_>, Vec<_>) =
@@ -21,6 +22,9 @@ pub(super) fn result(swarms: &Swarms<SwarmPorts>) -> Option<SwarmResult> {
         worst.truncate(1);
     }
 
+    // Among several swarms, name the stacks if they have a problem, or if the good news does not hold for all.
+    // `Unconfirmed` only lists the ports that matter, and so promises nothing for the other swarms. A single swarm is
+    // named by its title.
     let is_about_some =
         worst.len() < swarms.contents().count() && outcome != PortsOutcome::Unconfirmed;
     let subject = if swarms.needs_names() && (is_problem(outcome) || is_about_some) {

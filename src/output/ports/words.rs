@@ -296,11 +296,14 @@ struct Blockers<'a> {
     from: &'a [u32],
 }
 
+/// Returns the nodes whose firewalls block a `group` of ports. Those that block the same ports from the same sources
+/// are merged, so that they share a sentence such as `w1 and w2 block 7946/tcp+udp from m1`.
 fn blockers<'a>(matrix: &Matrix, group: &'a Group) -> Vec<Blockers<'a>> {
     let mut ports: BTreeMap<(&[u32], u32), Vec<&Ports>> = BTreeMap::new();
     for row in &group.rows {
         for blocker in &row.closed {
-            // Nodes that block all others share a sentence, which names no source.
+            // An empty `from` is worded as "the other nodes", so nodes that block all others can share a sentence. A
+            // single other node is better named.
             let blocks_all =
                 blocker.from.len() > 1 && blocker.from.len() + 1 == matrix.cluster.nodes.len();
             let from = if blocks_all { &[][..] } else { &blocker.from };
@@ -343,7 +346,7 @@ pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
     Some(Blocked { what, symptom: symptom(group), fix: how_to_open(matrix, group, &blockers) })
 }
 
-/// Says which ports to allow on which nodes.
+/// Says which blocked ports to allow on which nodes, as in `allow 4789/udp from the other nodes on w2`.
 fn how_to_open(matrix: &Matrix, group: &Group, blockers: &[Blockers]) -> String {
     let mut closed: BTreeMap<&str, BTreeSet<u32>> = BTreeMap::new();
     for Blockers { nodes, ports, .. } in blockers {
@@ -352,8 +355,9 @@ fn how_to_open(matrix: &Matrix, group: &Group, blockers: &[Blockers]) -> String 
 
     let allowed = match group.ports.split('/').next() {
         _ if group.purpose.is_inner() => " from the other nodes",
+        // A web server is meant to be public.
         Some("80" | "443") => " from clients",
-        // The firewall can be all that protects a database.
+        // Any other port can be that of a database, which only the firewall protects.
         _ => " from only the clients that need it,",
     };
     let fix = |(ports, at): (&str, BTreeSet<u32>)| {

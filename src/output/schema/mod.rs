@@ -86,8 +86,10 @@ fn merge_variants(keywords: &mut Map<String, Value>) {
     keywords.insert("enum".to_owned(), values.into());
 }
 
-/// Applies [`may_be_absent`], and forbids null in other optional fields: for those, `None` means
-/// that the field is missing.
+/// Corrects the optional fields in the JSON Schema of an object.
+///
+/// A field that [`may_be_absent`] has marked is removed from `required`, because earlier releases did not write it. Any
+/// other optional field is an `Option` whose `None` is a missing key, so it must not be null.
 fn simplify_optional_fields(keywords: &mut Map<String, Value>) {
     let mut required = keywords.get("required").and_then(Value::as_array).cloned();
     let Some(Value::Object(fields)) = keywords.get_mut("properties") else { return };
@@ -107,6 +109,7 @@ fn simplify_optional_fields(keywords: &mut Map<String, Value>) {
     }
 }
 
+/// Removes null from the JSON Schema of a `field`. Schemars can allow it under any of three keywords.
 fn forbid_null(field: &mut Map<String, Value>) {
     if let Some(Value::Array(values)) = field.get_mut("enum") {
         values.retain(|it| !it.is_null());
@@ -116,6 +119,7 @@ fn forbid_null(field: &mut Map<String, Value>) {
     }
     if let Some(Value::Array(types)) = field.get_mut("type") {
         types.retain(|it| it != "null");
+        // `"type": ["string"]` is simpler as `"type": "string"`.
         if let [only] = types.as_slice() {
             let only = only.clone();
             field.insert("type".to_owned(), only);

@@ -15,19 +15,20 @@ use crate::output::{CheckReport, CheckScope, ReportedStack, RerunArgs};
 /// From this number of errors on, a report offers a way to leave the old ones for later.
 const MANY_ERRORS: usize = 3;
 
-/// Returns the closing advice of `check`, the most useful step first. Without `-v`, that is the only one, because a reader
-/// follows none from a list. `advice` is about the stacks that were skipped.
+/// Returns the closing advice of `check`, the most useful step first. Without `-v`, only that one is returned, because
+/// readers tend to skip a list. `advice` is about the stacks that were skipped.
 pub(in crate::output) fn next_steps(report: &CheckReport, advice: Option<String>) -> Vec<String> {
     let CheckReport { corrections, options, .. } = report;
     // The commands repeat the user's own arguments. A second command could not read standard input again.
     let user_args = options.again.filter(|it| !it.reads_standard_input());
 
-    // Nobody should edit a file for findings that come from our misreading it.
+    // Findings can be false if we have misread how a stack is deployed. If that is likely, correcting it comes before
+    // any edit to a file.
     let mut steps = corrections.likely();
     // `convert` does all that `--fix` would do to a Compose project.
     steps.extend(user_args.and_then(|_| conversion(report)));
     steps.extend(user_args.and_then(|it| fixes(it, report)));
-    // Old errors can wait, but not if they might be false.
+    // Before suggesting `--new`, which hides the old errors, say how to correct them if they might be false.
     steps.extend(corrections.possible());
     steps.extend(user_args.and_then(|it| only_new_problems(it, report)));
     steps.extend(advice);
@@ -64,6 +65,7 @@ fn fixes(user_args: &RerunArgs, report: &CheckReport) -> Option<String> {
 
     let problems = match fixes_to_review {
         0 => return None,
+        // The number is only known if all unsafe fixes were tried.
         count if report.options.counts_unsafe_fixes => plural::format_count(count, "problem"),
         _ => "some of these problems".to_owned(),
     };
@@ -86,8 +88,10 @@ fn explanation(report: &CheckReport) -> Option<String> {
     Some(format!("Run `swarm-plan rules {}` for an explanation.", worst.rule))
 }
 
-/// Returns the command of a hook with the files of the stacks that have a fix, and without the options that then make
-/// no difference. After a commit, `--changed` alone would no longer select these stacks.
+/// Returns the arguments for a suggested `check --fix`, which are usually the user's own (`again`).
+///
+/// A Git hook runs `check --changed`, which selects no stack once the commit is made. In that case, the command names
+/// the files of the stacks that have a fix.
 fn for_fixes(again: &RerunArgs, report: &CheckReport) -> RerunArgs {
     let mut narrowed = again.clone();
     if !again.options.iter().any(|it| it == "--changed") {
@@ -98,6 +102,7 @@ fn for_fixes(again: &RerunArgs, report: &CheckReport) -> RerunArgs {
         |stack: &&ReportedStack| stack.findings().any(|finding| finding.unmasked().fix.is_some());
     let files = report.stacks.iter().filter(has_fix).flat_map(ReportedStack::files);
     narrowed.paths = files.collect::<BTreeSet<_>>().into_iter().collect();
+    // Shorten the command if these options make no difference to the fixes.
     if equals_plain_check(report) {
         narrowed.options.retain(|it| !matches!(it.split('=').next(), Some("--changed" | "--new")));
     }

@@ -11,8 +11,10 @@ use crate::output::CheckReport;
 use crate::output::check::ListedFinding;
 use crate::review::mask::masked;
 
-/// Returns one sentence about all such findings that the report does not print. Its blocks report the passwords of the
-/// `reported_variables`.
+/// Returns one sentence about the hidden info-level findings without which "no errors or warnings" would mislead:
+/// secrets in variables, closed swarm ports, and output of Compose that Docker would reject.
+///
+/// `reported_variables` are the variables whose passwords a printed finding already reports.
 pub(super) fn sentence(
     report: &CheckReport,
     reported_variables: &FxHashSet<&str>,
@@ -37,8 +39,9 @@ pub(super) fn sentence(
     })
 }
 
-/// Names the first secret that is passed through a variable, and counts the others. Leaves out those that have the name
-/// or the value of one of the `reported_variables`.
+/// Names the first secret that a service gets through a variable, as in `PGPASSWORD: ${DB_PASSWORD}`, and counts the
+/// others. A secret is left out if either variable is among the `reported_variables`, which a printed finding already
+/// covers.
 fn secrets(findings: &[ListedFinding], reported_variables: &FxHashSet<&str>) -> Option<String> {
     let passed = findings.iter().filter_map(|it| match it.unmasked().cause()? {
         FindingCause::PassedSecret(secret) => Some((it, secret)),

@@ -40,16 +40,20 @@ pub(super) struct CheckSummary {
 }
 
 impl CheckSummary {
-    /// Summarizes a report, without tips about the command line. Its blocks report the passwords of the
-    /// `reported_variables`.
+    /// Returns the verdict of `check` and the sentences above it, without tips about the command line.
+    /// `reported_variables` are the variables whose passwords a printed finding already reports.
     pub(super) fn of(report: &CheckReport, reported_variables: &FxHashSet<&str>) -> Self {
+        // Gaps are the inputs that were not checked, and doubts are the changes whose effect is not known.
         let nothing = Gaps::default();
         let gaps = report.gaps.as_ref().unwrap_or(&nothing);
         let mut doubts = doubts(report);
 
         let mut advice = None;
         let (mut verdict, mut sentences) = match report.scope {
+            // `check --new` lists only the findings that a change adds.
             CheckScope::Change(omissions) => omissions.summary(report, gaps, &mut doubts),
+            // A run without stacks, as in a hook whose commit touches none, is worded like a change that adds nothing.
+            // A report without `gaps` is only a list of findings, and knows nothing about a change.
             _ if report.stacks.is_empty() && report.gaps.is_some() => {
                 ChangeOmissions::default().summary(report, gaps, &mut doubts)
             }
@@ -85,9 +89,11 @@ fn threshold(report: &CheckReport) -> String {
     }
 }
 
-/// Returns the text of the verdict of a report that has all findings of its stacks.
+/// Returns the last line of `check` without `--new`, such as `2 errors in stack.yml; Docker will reject the stack`.
 fn verdict_on_all(report: &CheckReport, doubts: &ChangeGaps) -> String {
     let counts = finding_counts(printed(report).map(|it| it.severity));
+    // Findings below the shown level are counted as suggestions. Those about a change with an unknown effect are
+    // counted among the `doubts` instead.
     let unprinted = report.findings().filter(|it| it.severity < report.options.least);
     let suggestions = unprinted.filter(|it| !is_doubt(it.rule, it.severity)).count();
 
@@ -98,6 +104,7 @@ fn verdict_on_all(report: &CheckReport, doubts: &ChangeGaps) -> String {
     };
     let mut verdict =
         format!("{problems} in {}{}", describe_checked_stacks(report), threshold(report));
+    // Only a verdict that passes points to the hidden suggestions. One that fails is about its problems.
     if suggestions > 0 && !report.verdict.fails() {
         verdict = format!("{verdict} ({}: --show info)", format_count(suggestions, "suggestion"));
     }
@@ -147,7 +154,8 @@ fn stacks_with(report: &CheckReport, is_wanted: impl Fn(&ListedFinding) -> bool)
     }
 }
 
-/// Returns the closing paragraph of a report that has all findings of its stacks.
+/// Returns the paragraph above the verdict of `check` without `--new`: what was suppressed, what deserves a mention
+/// although no printed finding has it, and the `gaps`, which are the things that were not checked.
 fn closing_on_all(
     report: &CheckReport,
     gaps: &Gaps,
@@ -163,7 +171,8 @@ fn closing_on_all(
 
     // With `-v`, a table has every gap.
     if !report.options.shows_all {
-        // A hook would repeat the limits at every commit.
+        // The limits are gaps such as the external secrets that an offline run cannot look up. A hook would repeat them
+        // at every commit, so it only names the inputs that could not be read.
         let mut limits =
             if matches!(report.scope, CheckScope::All) { gaps.clone() } else { Gaps::default() };
         // Every report would name the images, which teaches people to skip this paragraph.

@@ -209,7 +209,8 @@ pub(crate) const NO_NETWORKS: &str =
     "Networks were not compared, as the manager does not show them.";
 
 impl WatchView {
-    /// Like `words`, and adds which tasks still run and what a stalled service is waiting for.
+    /// Describes the progress of a service, such as `2/3 tasks replaced`. With `details`, it adds which tasks still run
+    /// and what a stalled service is waiting for.
     pub(crate) fn describe(
         &self,
         progress: &Progress,
@@ -217,6 +218,8 @@ impl WatchView {
     ) -> String {
         let mut parts = vec![self.state(progress, details)];
         if let Some(details) = details {
+            // A server that stops gracefully after a failed health check exits with 0, and Swarm records no error. That
+            // is only worth a mention while some task does not run.
             if details.may_be_unhealthy
                 && !matches!(progress.state, State::Watched | State::Converged)
             {
@@ -224,6 +227,7 @@ impl WatchView {
             }
 
             parts.extend(still_running(progress, details));
+            // While the tasks start, an earlier failure of the same spec shows what might happen again.
             if progress.state == State::Starting
                 && let Some(earlier) = &details.earlier_failure
             {
@@ -304,7 +308,8 @@ impl WatchView {
         }
     }
 
-    /// Like `line`, with the details.
+    /// Returns the line that `watch` shows for a service. During an update, it ends with the elapsed and the predicted
+    /// time, as in `2/3 tasks replaced, 20s of ~45s`. `now` is the number of milliseconds since the start.
     pub(crate) fn timed_line(
         &self,
         now: u64,
@@ -314,9 +319,11 @@ impl WatchView {
         let words = self.describe(progress, details);
         let is_stalled = details.is_some_and(|it| it.stall.is_some());
         match self.expected.get(&progress.service) {
+            // The prediction does not hold for a stalled update, whose text has its own duration.
             Some(expected) if progress.state == State::Updating && !is_stalled => {
                 format!(
                     "{words}, {} of ~{}",
+                    // Round down to whole seconds.
                     format_duration(now / 1000 * 1000),
                     format_duration(*expected)
                 )
@@ -415,7 +422,7 @@ impl WatchView {
         writeln!(out, "{}", serde_json::to_string(&event)?)
     }
 
-    /// Like `end`, with the evidence.
+    /// Writes the verdict of `watch` for a terminal. `watched` has the logs and states that explain a failure.
     pub(crate) fn detailed_end(
         &self,
         now: u64,

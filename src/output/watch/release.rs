@@ -61,9 +61,12 @@ impl WatchDetails {
             && details.is_some_and(|it| it.earlier != PreviousSpecState::Same)
     }
 
+    /// Returns the `states` for the last JSON event of `watch`: the services that the deploy changed or that did not
+    /// converge, each with its running images and the command that undoes its deploy.
     pub(super) fn last_states(&self) -> Vec<LastState<'_>> {
         let shown =
             self.progress.iter().filter(|it| it.state != State::Converged || self.is_changed(it));
+        // A working service may have to go back with a failed one that it calls, as when both got a new password.
         let callers = self.changed_callers();
         let undo_as_caller = |progress: &Progress| {
             callers.iter().find(|it| it.name == progress.service)?.undo.clone()
@@ -88,14 +91,17 @@ impl WatchDetails {
             let Some(service) = self.state.running.services.get(name) else { continue };
 
             let versions = service.versions();
-            // Swarm marks a task as given up only a moment after it has failed.
-            let has_no_attempt = progress.state == State::Failed
+            // A deploy does not restart a task that its restart policy has given up on. `is_given_up` shows that only a
+            // moment after the failure, so infer it too. A job runs again with every deploy, and a scheduled service at
+            // its next run.
+            let is_just_given_up = progress.state == State::Failed
                 && !service.spec.mode.is_job()
                 && self.details.get(name).is_none_or(|it| !it.has_next_run)
                 && versions.has_failed_slot();
+            // The update has stopped halfway: the new version fails, but some tasks still serve.
             if versions.current() == VersionState::Failed && versions.serving().next().is_some() {
                 sentences.push(format!("While {name} is failing, each deploy of this version will stop another working old task."));
-            } else if has_no_attempt || service.shortfall(None).is_some_and(|it| it.is_given_up) {
+            } else if is_just_given_up || service.shortfall(None).is_some_and(|it| it.is_given_up) {
                 let advice = force_restart_advice(&self.swarm, &service.spec, &self.shared_paths);
                 sentences.push(format!(
                     "Deploying the same version will not run {name} again: {advice}."

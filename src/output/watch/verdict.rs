@@ -102,7 +102,8 @@ impl WatchVerdict<'_> {
         page.items(2, &self.rows(&[]), usize::MAX)
     }
 
-    /// Lists the keys that differ for each service, and suggests a comparison.
+    /// Lists the `keys` in which each service differs from the stack files, and suggests the `diff` command that shows
+    /// the details. A service without keys is missing from the swarm.
     fn differences(
         &self,
         keys: &BTreeMap<String, Vec<String>>,
@@ -119,8 +120,10 @@ impl WatchVerdict<'_> {
         let watched = self.watched;
         let mut diff = SuggestedCommand::reading_swarm(&watched.swarm, "diff --live")
             .words(&watched.file_options);
-        // Without a name, `diff` compares all stacks of the repository.
-        if !self.view.name.contains(", ") {
+        // After a deploy of several stacks, `name` is a list such as `blog, shop`. The command then names none, so that
+        // `diff` compares all stacks of the repository.
+        let is_one_stack = !self.view.name.contains(", ");
+        if is_one_stack {
             diff = diff.option("-s", &self.view.name);
         }
         page.blank()?;

@@ -135,8 +135,10 @@ impl<'a> PlanReport<'a> {
         PlanSummary { swarms, conclusion }
     }
 
-    /// Returns the words that a format prints for one swarm, without the prefixes of its stacks. The page shows one swarm
-    /// at a time, so it has no repetition to remove.
+    /// Returns the text that a `format` prints for one swarm, without the prefixes of its stacks, such as `prod_`.
+    /// Swarms with the same text, such as two environments of one stack, are printed only once.
+    ///
+    /// Returns `None` for the formats that merge no swarms: JSON, and the HTML page, which shows one swarm at a time.
     fn without_stack_names(&self, swarm: &SwarmSummary, format: PlanFormat) -> Option<String> {
         let mut out = NoColor::new(Vec::new());
         let written = match format {
@@ -152,16 +154,21 @@ impl<'a> PlanReport<'a> {
         };
         written.ok()?;
 
+        // Markdown escapes the underscore of a prefix, as in `prod\_web`.
         let text = String::from_utf8_lossy(out.get_ref()).replace('\\', "");
         let stacks = swarm.planned.stacks.iter().chain([&swarm.planned.plan.stack]);
         let text = stacks.fold(text, |text, stack| text.replace(&format!("{stack}_"), ""));
+        // The padding and the line breaks depend on the lengths of the names.
         Some(text.split_whitespace().collect::<Vec<_>>().join(" "))
     }
 }
 
 impl<'a> SwarmSummary<'a> {
+    /// Builds the tables of services and nodes for one swarm, and the sentences below them.
     pub(super) fn new(planned: &SwarmPlan<'a>) -> Self {
         let services = ServiceTable::new(planned);
+        // The table of nodes shows their load and what each failure would do. It is left out if the report hides its
+        // made-up nodes, if no node runs a task, or if `--down` or `--drain` (`what_if`) asks about one failure.
         let has_nodes = !planned.hides_nodes()
             && planned.plan.what_if.is_none()
             && planned.plan.loads.iter().any(|it| it.tasks > 0);

@@ -7,8 +7,10 @@ use crate::review::reported_finding::ReportedFinding;
 use crate::review::simulation::SwarmPlan;
 use crate::review::text::join_abbreviated;
 
-/// Returns the `outcome` that `all` findings have, followed by the message of the `first`, as in "the deploy will fail
-/// at web: port 80/tcp is already used by …". `outcome` gets their services, unless the message names the only one.
+/// Words a problem for the last line of `plan`, as in "the deploy will fail at web: port 80/tcp is already used by …".
+///
+/// `outcome` words the part before the colon, which holds for `all` the findings. It gets the list of their services,
+/// or `None` if there are none or the list would only repeat the message. The message of the `first` finding follows.
 pub(super) fn named_problem<'a>(
     planned: &SwarmPlan<'a>,
     first: &'a ReportedFinding,
@@ -17,14 +19,15 @@ pub(super) fn named_problem<'a>(
 ) -> String {
     let names: IndexSet<_> = all.iter().filter_map(|it| name_in_table(planned, it)).collect();
     let names = Vec::from_iter(names);
-    // With several stacks, the table has `shop_web`, which says more than the `web` in the message.
+    // The message may already name the only service. With several stacks, `names` has `shop_web`, which says more than
+    // the `web` in the message, and so is no repetition.
     let repeats_name = first.names_service && names == planned.service_of(first).as_slice();
     let services = (!names.is_empty() && !repeats_name).then(|| join_abbreviated(&names));
 
     let message = &first.message;
     let cause = match (all.iter().all(|it| it.message == *message), names.len()) {
         (true, _) => format!(": {message}"),
-        // A message is only true of its own finding.
+        // The messages differ, so the first is only an example. Among several services, it has to name its own.
         (false, 1) => format!("; for example, {message}"),
         (false, _) => format!("; for example, {}", planned.message_with_service(first)),
     };

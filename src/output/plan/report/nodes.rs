@@ -128,11 +128,13 @@ fn with_equal_rows_merged<'a>(
     let state = |row: &NodeRow| {
         let shares = RESOURCES.map(|(_, share)| {
             let share = share(row.load);
+            // Without reservations, a node is at 0% even if its size is unknown.
             if share.reserved == 0 { Some(0) } else { percent(share) }
         });
         (row.load.tasks, shares, availability(row, planned))
     };
     let runs = wording::runs(rows, |row, next| {
+        // A row that already has several nodes is not merged any further.
         let ([row], [next]) = (&row[..], &next[..]) else { return false };
         wording::is_next_name(plan.node(row.node), plan.node(next.node))
             && state(row) == state(next)
@@ -145,18 +147,25 @@ fn availability(row: &NodeRow, planned: &SwarmPlan) -> Availability {
     planned.plan.cluster.nodes[row.node as usize].availability.value
 }
 
-/// Returns the nodes of each row of the table. Those that need no attention share a row, and so do any beyond [`MAX_ROWS`].
+/// Returns the nodes of each row in the table of nodes. Each node gets its own row, with two exceptions that keep the
+/// table of a large swarm short: the nodes that need no attention, and any beyond [`MAX_ROWS`]. These share one row for
+/// each kind of failure.
 fn grouped(mut rows: Vec<NodeRow>) -> Vec<Vec<NodeRow>> {
     let is_unremarkable = |row: &NodeRow| {
-        row.worst >= NodeFailure::StopsUnrelated
+        // The kinds are ordered from the worst to the mildest. From this one on, no harm to the planned stacks is
+        // known.
+        let has_mild_failure = row.worst >= NodeFailure::StopsUnrelated;
+        has_mild_failure
             && RESOURCES.iter().all(|(_, share)| percent(share(row.load)) < Some(NEARLY_FULL))
     };
     let mut sharing = Vec::new();
+    // Sharing a row hides details, so it is only worth it if the table is long and gets much shorter.
     if rows.len() > FEW_NODES && rows.iter().filter(|it| is_unremarkable(it)).count() > MAX_HARMLESS
     {
         (sharing, rows) = rows.into_iter().partition(is_unremarkable);
     }
     if rows.len() > MAX_ROWS {
+        // The nodes with the worst failures keep their own rows.
         rows.sort_by_key(|it| it.worst);
         sharing.extend(rows.split_off(MAX_ROWS));
     }

@@ -24,6 +24,8 @@ pub(super) struct NodeRisks<'a> {
 }
 
 impl<'a> NodeRisks<'a> {
+    /// Collects the simulated failures of single nodes, and the ports that close with any of them, such as the
+    /// host-mode port of a global exporter. One note names those `shared_ports`, so that the rows need not repeat them.
     pub(super) fn new(planned: &SwarmPlan<'a>) -> Self {
         let plan = planned.plan;
         let failures = plan.failures.iter().filter_map(|failure| match failure.lost {
@@ -32,13 +34,14 @@ impl<'a> NodeRisks<'a> {
         });
         let failures: BTreeMap<_, _> = failures.collect();
 
-        // A drained node has no tasks, so it answers on no such port even before it fails.
+        // A drained node has no tasks, so its failure closes no port. Counting it would leave no port shared.
         let in_use = failures.iter().filter(|(node, _)| {
             plan.cluster.nodes[**node as usize].availability.value != Availability::Drain
         });
         let shared_ports = in_use
             .map(|(_, it)| it.ports_of_survivors())
             .reduce(|shared, ports| &shared & &ports)
+            // In a large swarm, some failures are not simulated, so nothing is known to hold for every node.
             .filter(|_| plan.failures_left_out == 0)
             .unwrap_or_default();
         Self { planned: *planned, costs: FailureCosts::new(planned), failures, shared_ports }
@@ -49,11 +52,13 @@ impl<'a> NodeRisks<'a> {
         self.costs.cell(lost, &self.shared_ports)
     }
 
-    /// Returns the sentences below the table of nodes, which has the cells of the `shown` nodes.
+    /// Returns the sentences below the table of nodes, with the risks that its column "IF IT FAILS" does not show.
+    /// `shown` are the nodes whose failures that column describes.
     pub(super) fn notes(&self, shown: &[u32]) -> Vec<String> {
         let services = &self.planned.plan.services;
         let mut notes = Vec::from_iter(self.choice_of_nodes());
 
+        // The node of these services is only the plan's guess, and Swarm would not replace them after a failure.
         let unreplaced: BTreeSet<_> =
             self.guesses().filter(|(_, it)| it.stays_down).map(|(service, _)| service).collect();
         if !unreplaced.is_empty() {
@@ -61,6 +66,7 @@ impl<'a> NodeRisks<'a> {
             notes.push(format!("Might be on another node, and stay down if it fails: {names}."));
         }
 
+        // Name the services that can lose their data in a move, except those that the table already names.
         let shown = shown.iter().filter_map(|it| self.failures.get(it));
         let named: BTreeSet<_> = shown.clone().flat_map(FailureText::leaving_data).collect();
         let unnamed = Vec::from_iter(&self.movable_with_data() - &named);
@@ -68,9 +74,14 @@ impl<'a> NodeRisks<'a> {
             let also = if named.is_empty() { "" } else { "also " };
             notes.push(format!("Can {also}move without data: {}.", self.costs.list(&unnamed)));
         }
-        if shown.flat_map(|it| it.effect.outages.values()).any(|it| *it == Outage::WithoutHostPath)
-            || unnamed.iter().any(|it| local_volumes(services[*it].spec).next().is_none())
-        {
+
+        let table_has_bind_mount = shown
+            .flat_map(|it| it.effect.outages.values())
+            .any(|it| *it == Outage::WithoutHostPath);
+        // A service that has data, but no local volume, keeps it in a directory of the node.
+        let note_has_bind_mount =
+            unnamed.iter().any(|it| local_volumes(services[*it].spec).next().is_none());
+        if table_has_bind_mount || note_has_bind_mount {
             notes.push("Bind mounts keep their data only if the nodes share the path.".to_owned());
         }
 
@@ -99,7 +110,10 @@ impl<'a> NodeRisks<'a> {
             !service.is_rejected(planned.plan.facts)
                 && planned.constraints_in_place_of_nodes(service).is_none()
         };
+        // These services have all their tasks on one node, which the plan has picked among several.
         let guesses: Vec<_> = self.guesses().filter(|(it, _)| has_choice(*it)).collect();
+        // The tasks of other services can be distributed differently too. A service without a `key` is in no planned
+        // stack, and so not in the table.
         let mut services = planned.plan.services.iter().enumerate();
         let varies = services.any(|(index, it)| it.varies && it.key.is_some() && has_choice(index));
 

@@ -70,7 +70,7 @@ impl<'a> ServiceRow<'a> {
     }
 }
 
-/// Returns a row for each service of the planned stacks, without its order.
+/// Returns a row of the table of services for each service of the planned stacks. The caller fills in the column ORDER.
 pub(super) fn rows<'a>(planned: &SwarmPlan<'a>) -> Vec<ServiceRow<'a>> {
     let mut findings: BTreeMap<String, Vec<&ReportedFinding>> = BTreeMap::new();
     for (stack, own) in planned.findings_by_stack {
@@ -82,10 +82,12 @@ pub(super) fn rows<'a>(planned: &SwarmPlan<'a>) -> Vec<ServiceRow<'a>> {
     }
 
     let replaces_tasks = wording::replaces(planned.plan);
+    // A service without a `key` runs in the swarm, but is in none of these stacks.
     let services = planned.plan.services.iter().enumerate().filter(|(_, it)| it.key.is_some());
     let rows = services.map(|(index, service)| {
         let findings = findings.get(service.name).map_or(&[][..], Vec::as_slice);
-        // An unknown value elsewhere makes the simulation a guess, but a rule can still be certain about this service.
+        // `fault` is the sign for a problem that the simulation finds. It is only a risk if the plan rests on a guess,
+        // but a rule can still be certain that this service cannot be placed.
         let has_placement_error = findings.iter().any(|it| it.fails_deploy && is_of_placement(it));
         let fault = if has_placement_error { StatusSymbol::Fails } else { planned.fault() };
         RowBuilder { planned, index, service, replaces_tasks, fault }.row(findings)
@@ -332,13 +334,16 @@ impl<'a> RowBuilder<'_, 'a> {
         }
     }
 
-    /// Says what a deploy to a running swarm does to the service, unless it replaces its tasks.
+    /// Says what a deploy to a running swarm does to a service whose tasks it does not replace, such as `new` or
+    /// `unchanged`. Returns `None` if the row should describe an update instead.
     fn fate_without_update(&self) -> Option<&'static str> {
+        // Without the running services, there is nothing to compare with. A job runs again with every deploy.
         let knows_swarm = self.replaces_tasks || self.planned.plan.cluster.running.is_some();
         if !knows_swarm || self.service.spec.mode.is_job() {
             return None;
         }
-        // The simulation assumes that unknown values are the running ones.
+        // The simulation assumes that an unknown value, as in `image: api:${TAG}`, is the one that runs. `assumed` is
+        // set if it has done so for this service, so that the real deploy might change more.
         let assumed =
             Some(self.planned.plan.facts.of(self.service.spec)).filter(|it| it.written.is_some());
         match &self.service.change {
@@ -437,17 +442,19 @@ impl<'a> RowBuilder<'_, 'a> {
 
 /// Says why the new task of an update does not start.
 fn why_stuck(service: &Service, update: &Update) -> String {
-    let cause =
-        match update.dead_ends.iter().map(|it| it.kind).find(|it| *it != DeadEndKind::Overlap) {
-            Some(DeadEndKind::StartFirstHostPort) => {
-                let mut ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
-                let port = ports.find(|it| !it.is_ingress() && it.published_port > 0);
-                return format!("port {} is in use", port.map_or(0, |it| it.published_port));
-            }
-            Some(DeadEndKind::StartFirstNoRoom) => "no room for an extra task",
-            Some(DeadEndKind::StartFirstMaxReplicas) => "`max_replicas_per_node` is reached",
-            Some(DeadEndKind::Silent) => "the new task neither starts nor fails",
-            _ => "no node for the new task",
-        };
+    // An `Overlap` of the old and the new task is a risk, but does not keep the new one from starting.
+    let obstacle = update.dead_ends.iter().map(|it| it.kind).find(|it| *it != DeadEndKind::Overlap);
+    let cause = match obstacle {
+        Some(DeadEndKind::StartFirstHostPort) => {
+            // Only a port in host mode with a fixed number can conflict with that of the old task.
+            let mut ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
+            let port = ports.find(|it| !it.is_ingress() && it.published_port > 0);
+            return format!("port {} is in use", port.map_or(0, |it| it.published_port));
+        }
+        Some(DeadEndKind::StartFirstNoRoom) => "no room for an extra task",
+        Some(DeadEndKind::StartFirstMaxReplicas) => "`max_replicas_per_node` is reached",
+        Some(DeadEndKind::Silent) => "the new task neither starts nor fails",
+        _ => "no node for the new task",
+    };
     cause.to_owned()
 }

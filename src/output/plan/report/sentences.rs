@@ -47,13 +47,15 @@ pub(super) fn about_services(planned: &SwarmPlan, services: &ServiceTable) -> Ve
     sentences
 }
 
-/// Names the command that prints the steps of a deploy. After an offline plan, it needs no swarm if Git has the old files.
-/// A failing plan has to be repaired first, so it gets no command.
+/// Returns the sentence below the column ORDER, which Swarm does not follow by itself. It suggests the `diff` command
+/// that prints a deploy in steps. A failing plan has to be repaired first, so it gets no command.
 fn how_to_follow_order(planned: &SwarmPlan) -> String {
     if planned.status_with_rejected() == DeployStatus::Fails {
         return "Swarm updates all services at once, and does not follow ORDER.".to_owned();
     }
     let diff = SuggestedCommand::swarm_plan(planned.selection, "diff");
+    // `diff` needs an old state: the swarm if this run has read it, or else a commit, which needs no connection.
+    // Outside a repository, only `--live` is left.
     let (command, legend) = if planned.selection.is_read {
         (diff.text("--show steps").with_same_stack(), "")
     } else if planned.is_in_repository {
@@ -183,6 +185,7 @@ fn excessive_limits(planned: &SwarmPlan) -> Option<String> {
     const CLEAR_EXCESS: i64 = 150;
 
     let plan = planned.plan;
+    // The loads are those before the failure of `--down` or `--drain`, and made-up nodes have no real size.
     if plan.what_if.is_some() || planned.assumed_nodes.is_some() {
         return None;
     }

@@ -32,6 +32,8 @@ pub(in crate::output::plan) struct ServiceTable<'a> {
 }
 
 impl<'a> ServiceTable<'a> {
+    /// Builds the table of services. It groups the rows by stack, sorts them in the order in which to update them, and
+    /// finds the commonest update method, which one sentence states for all rows.
     pub(in crate::output::plan) fn new(planned: &SwarmPlan<'a>) -> Self {
         let mut stacks: IndexMap<_, Vec<_>> =
             planned.stacks.iter().map(|it| (*it, Vec::new())).collect();
@@ -41,6 +43,7 @@ impl<'a> ServiceTable<'a> {
         stacks.retain(|_, rows| !rows.is_empty());
 
         let updated = wording::updated_services(planned);
+        // Without a quorum, Swarm rejects every update. A stack with one service has no order.
         let can_update = planned.plan.quorum.is_kept();
         for rows in stacks.values_mut().filter(|it| can_update && it.len() > 1) {
             sort_by_order(rows, &updated, planned);
@@ -265,7 +268,9 @@ fn task_count_after(
     let fault = planned.fault();
     // A global service needs no task on a node that is gone.
     let gone = failure.moves_of(hit.service).iter().filter(|it| it.outcome == Outcome::Gone);
+    // A service that loses all its nodes still shows `0/1`, so that it is marked as missing a task.
     let wanted = service.wanted().saturating_sub(gone.count() as u64).max(1);
+    // `hit.after` also counts tasks that have a node but do not run, for example because the nodes reject them.
     let left = hit.after.min(running(service, planned.plan.facts)) as u64;
 
     if left < wanted {

@@ -49,6 +49,8 @@ pub(in crate::output::plan) fn verdict_on_failure(swarm: SwarmSection<SwarmPlan>
     swarms.verdict(main_result(&swarms))
 }
 
+/// Returns the result for the last line of `plan`: that of the worst swarm, or one sentence for all if several work.
+/// Returns `None` if the line only needs to name the stacks that Docker rejects.
 fn main_result(swarms: &Swarms<SwarmPlan>) -> Option<SwarmResult> {
     let all: Vec<_> = swarms.contents().collect();
     let all_work = all.iter().all(|it| it.status == DeployStatus::Works);
@@ -63,7 +65,7 @@ fn main_result(swarms: &Swarms<SwarmPlan>) -> Option<SwarmResult> {
         return worst_result(swarms);
     }
 
-    // There are only rejections here if the user asked about a failure. The swarms are not counted then.
+    // A subject such as "2 swarms" is left out if the line also names rejected stacks.
     let count = (!has_rejections).then(|| format_count(all.len(), swarms.noun()));
     Some(SwarmResult { subject: count.map(VerdictSubject::Count), text: success(&all) })
 }
@@ -90,8 +92,10 @@ fn failing_first(planned: &SwarmPlan) -> Vec<String> {
     stacks.into_iter().map(|(label, _)| (*label).to_owned()).collect()
 }
 
-/// Names the worst risk that leaves the status alone: data that `check` only mentions at the info level, or else updates
-/// that lose requests, which most small swarms accept.
+/// Returns a clause for the last line of a plan that works, such as `; updates interrupt web`, or an empty string.
+///
+/// It names the worse of two risks that do not change the status: data that a node failure would leave behind, which
+/// `check` only mentions at the info level, or else updates that lose requests, which most small swarms accept.
 fn accepted_risk(swarms: &Swarms<SwarmSummary>, sections: ShownSections) -> String {
     let leaving_data: Vec<_> = swarms.contents().flat_map(SwarmSummary::leaving_data).collect();
     let interrupted = swarms.contents().flat_map(|SwarmSummary { planned, services, .. }| {
@@ -168,6 +172,7 @@ fn count_findings(findings: &[&ReportedFinding]) -> String {
 /// Names the worst of the findings that fail the deploy, and counts those of other rules. Returns `None` if none does.
 fn failure_clause<'a>(planned: &SwarmPlan<'a>, findings: &[&'a ReportedFinding]) -> Option<String> {
     let failing = || findings.iter().copied().filter(|it| it.fails_deploy);
+    // A finding that stops the whole deploy is worse than one that only stops tasks.
     let worst = failing().min_by_key(|it| it.stage.stops != FailureScope::Deploy)?;
     let (alike, others): (Vec<_>, Vec<_>) = failing().partition(|it| it.rule == worst.rule);
 
@@ -177,6 +182,7 @@ fn failure_clause<'a>(planned: &SwarmPlan<'a>, findings: &[&'a ReportedFinding])
             (FailureScope::Deploy, Some(services)) => format!("the deploy will fail at {services}"),
             (FailureScope::Deploy, None) => "the deploy will fail".to_owned(),
             (_, Some(services)) => format!("{errors} will break {services}"),
+            // The message that follows names the service.
             (_, None) if worst.service.is_some() => errors.clone(),
             (_, None) => format!("{errors} will break the stack"),
         });

@@ -32,6 +32,8 @@ pub(in crate::output::plan) struct FailureCosts<'a> {
 }
 
 impl<'a> FailureCosts<'a> {
+    /// Prepares what the descriptions of all failures share: the number of routes of the reverse proxies, and the
+    /// shortest clear name of each service.
     pub(in crate::output::plan) fn new(planned: &SwarmPlan<'a>) -> Self {
         let dependents = planned.dependents();
         let routes = dependents.routes.values().flatten().map(|it| &it.text);
@@ -44,6 +46,7 @@ impl<'a> FailureCosts<'a> {
         }
         let names = services.iter().map(|service| {
             let short = service.short_name();
+            // `grafana` can stand for `mon_grafana`, unless two stacks have one. A name such as `db` needs its stack.
             let is_clear = uses[short] == 1 && !GENERIC_NAMES.contains(&short);
             if is_clear { planned.plan.shown_short_name(service) } else { planned.name_of(service) }
         });
@@ -98,7 +101,7 @@ impl<'a> FailureCosts<'a> {
             facts.push((None, "no quorum: no deploys or recovery".to_owned()));
         }
         if facts.is_empty() {
-            facts.push((None, self.without_facts(lost)));
+            facts.push((None, self.describe_harmless(lost)));
         }
         TableCell::of_facts(&facts)
     }
@@ -114,18 +117,19 @@ impl<'a> FailureCosts<'a> {
         format!("{} services in {stacks}", services.len())
     }
 
-    /// Returns the services that call a disrupted one, and are not disrupted themselves. The members of a cluster call
-    /// each other, but not as clients.
+    /// Returns the services that call one which a failure disrupts, and are not disrupted themselves.
     pub(in crate::output::plan) fn other_callers(&self, lost: &FailureText) -> Vec<usize> {
         let disrupted = lost.disrupted();
         let SwarmPlan { plan, failures, connections, .. } = self.planned;
         let mut callers = BTreeSet::new();
         for &service in &disrupted {
             let name = plan.services[service].name;
+            // The members of a cluster call each other, but not as clients.
             let is_peer =
                 |it: usize| connections.dependencies.are_peers(name, plan.services[it].name);
             callers.extend(failures.callers_of(service).filter(|it| !is_peer(*it)));
         }
+        // A finished migration, or a service with `replicas: 0`, makes no calls that could fail.
         callers
             .difference(&disrupted)
             .copied()
@@ -167,21 +171,26 @@ impl<'a> FailureCosts<'a> {
         }
     }
 
-    /// Describes a failure that only costs what the notes below the table say of any node.
-    fn without_facts(&self, lost: &FailureText) -> String {
+    /// Returns the cell under "IF IT FAILS" for a failure with no outage to list, such as
+    /// `no outage, unless db is here`.
+    fn describe_harmless(&self, lost: &FailureText) -> String {
         let result = match (lost.effect.closed_ports.is_empty(), lost.effect.stops_unrelated) {
-            // A bare simulation, as in a diff, does not know what its services need from other stacks.
+            // A plan without `labels`, as in a diff, does not know what its services need from other stacks.
             (true, _) if self.planned.labels.is_empty() => {
                 format!("every service of {} keeps a task", self.planned.title())
             }
+            // A service stops, but the selected stacks do not need it.
             (true, true) if self.planned.labels.len() > 1 => {
                 "no outage for these stacks".to_owned()
             }
             (true, true) => format!("no outage for {}", self.planned.title()),
             (true, false) => "no outage".to_owned(),
+            // These ports close with any node, so a note below the table names them.
             (false, _) => "only its own ports close".to_owned(),
         };
 
+        // The plan has these services elsewhere, but Swarm might have put them on this node. Those with data are summed
+        // up as "data", and the others are named if Swarm would not replace them.
         let possible = &lost.effect.possible;
         let stateless = possible.iter().filter(|(_, it)| it.stays_down && !it.has_data);
         let data = possible.values().any(|it| it.has_data).then_some("data");

@@ -76,6 +76,7 @@ impl<'a> FailureText<'a> {
             .map(|it| it.service)
             .filter(|it| plan.services[*it].spec.mode.is_job())
             .collect();
+        // The results are ordered from the worst to the mildest.
         let outages = [
             (self.effect.staying_down(), "will stay down"),
             (self.with_outage(Outage::WithoutData), "will start with an empty volume"),
@@ -84,7 +85,9 @@ impl<'a> FailureText<'a> {
             (Vec::from_iter(jobs), "will not finish"),
         ];
         let outages = outages.iter().filter(|(services, _)| !services.is_empty());
-        let mut results = (!failure.has_quorum && plan.quorum.is_kept())
+        // A quorum that is already lost is not a result of this failure.
+        let breaks_quorum = !failure.has_quorum && plan.quorum.is_kept();
+        let mut results = breaks_quorum
             .then(|| "the managers will lose their quorum".to_owned())
             .into_iter()
             .chain(

@@ -17,7 +17,7 @@ const NAMED: usize = 6;
 
 /// Lists the services that use a host port on the nodes of `reason`, such as `shop_web ×2`.
 pub(super) fn port_users(plan: &Plan, reason: &Reason, port: &HostPort) -> Vec<String> {
-    tasks(plan, reason, &uses(port))
+    holding_services(plan, reason, &uses(port))
 }
 
 /// Returns a line for each resource that is lacking because tasks hold it, such as `memory is
@@ -39,7 +39,7 @@ pub(in crate::output::plan) fn holders(plan: &Plan, reason: &Reason) -> Vec<Stri
             _ => continue,
         };
 
-        let parts = tasks(plan, reason, &held);
+        let parts = holding_services(plan, reason, &held);
         if !parts.is_empty() {
             lines.push(format!("{what} by {}", join_at_most(&parts, NAMED, "and")));
         }
@@ -67,7 +67,9 @@ fn reserves(amount_of: fn(&Reservations) -> i64, words: fn(i64) -> String) -> He
     })
 }
 
-fn tasks(plan: &Plan, reason: &Reason, held: &Held) -> Vec<String> {
+/// Lists the services whose tasks hold a resource on the nodes that refuse a pending task for this `reason`, such as
+/// `shop_cache ×4 (3 GiB each)`. `held` returns the suffix for a service, or `None` if it does not hold the resource.
+fn holding_services(plan: &Plan, reason: &Reason, held: &Held) -> Vec<String> {
     let mut counts: BTreeMap<&str, (usize, String)> = BTreeMap::new();
     for service in &plan.services {
         let Some(each) = held(service) else { continue };

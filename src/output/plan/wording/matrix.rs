@@ -62,6 +62,8 @@ pub(in crate::output::plan) fn matrix(
     Matrix { lines: failures.iter().map(line).collect(), services }
 }
 
+/// Returns the cell for one service in the table of failures. `2 → 4` means that two tasks run right after the
+/// `failure`, and four after the recovery. Lasting damage gets the sign `fault`.
 fn cell(plan: &Plan, failure: &Failure, service: usize, fault: StatusSymbol) -> FailureCell {
     let Some(hit) = failure.hit_of(service) else {
         return FailureCell {
@@ -71,6 +73,7 @@ fn cell(plan: &Plan, failure: &Failure, service: usize, fault: StatusSymbol) -> 
         };
     };
 
+    // The damage lasts if no task is left, or if one stays down or moves without its data.
     let is_bad = hit.after == 0 || !failure.moves_of(service).iter().all(is_harmless);
     let status = match (is_bad, loses_data(failure, service)) {
         (_, true) => format!(" {} without data", fault.sign()),

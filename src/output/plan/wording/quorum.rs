@@ -65,6 +65,8 @@ pub(in crate::output::plan) fn quorum_after(quorum: &Quorum, failure: &Failure) 
 
 /// Names the nodes that are not ready, such as `the manager m2 and the worker w1 are down`.
 pub(in crate::output::plan) fn lost_nodes(plan: &Plan) -> Option<String> {
+    // After a leader election, nodes are `Unknown` until they report again, so they need not be down. A manager that
+    // the others cannot reach is down all the same.
     let is_silent = |at: &u32| {
         let node = &plan.cluster.nodes[*at as usize];
         node.state.value == NodeStatus::Unknown
@@ -94,8 +96,8 @@ fn in_state(plan: &Plan, lost: &[u32], state: &str) -> Option<String> {
     (!lost.is_empty()).then(|| format!("{} {verb} {state}", join_with_and(&groups)))
 }
 
-/// Describes zones and hosts with several managers. The flag is set if their failure breaks the
-/// quorum. Other zones are omitted.
+/// Describes the zones and hosts that have several managers, each with whether its failure breaks the quorum. A host is
+/// listed either way, but a zone only if it does.
 pub(in crate::output::plan) fn shared(plan: &Plan) -> Vec<(bool, String)> {
     let quorum = &plan.quorum;
     let names = |them: &[u32]| {
@@ -110,7 +112,9 @@ pub(in crate::output::plan) fn shared(plan: &Plan) -> Vec<(bool, String)> {
         found.push((true, format!("the managers {} are {place} {name}{without}", names(managers))));
     }
     for (host, managers) in quorum.shared_hosts() {
-        if !quorum.decide(managers) {
+        // A host whose failure breaks the quorum is among the weak spots above.
+        let breaks_quorum = quorum.decide(managers);
+        if !breaks_quorum {
             found.push((false, format!("the managers {} are on host {host}", names(managers))));
         }
     }

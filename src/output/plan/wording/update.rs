@@ -51,14 +51,14 @@ pub(in crate::output::plan) fn waits(
     delay(spec).into_iter().chain(health)
 }
 
-/// Describes the delay between tasks and the monitoring period, which Swarm extends to outlast the
-/// delay. Returns `None` for the defaults.
+/// Describes `update_config.delay` and `update_config.monitor`. Returns `None` if both have their defaults.
 fn delay(spec: &ServiceSpec) -> Option<String> {
     let config = spec.update_config.as_ref()?;
     let millis = |nanos: i64| u64::try_from(nanos).unwrap_or_default() / 1_000_000;
     let delay = millis(config.delay);
     let monitor = millis(config.monitor);
     let monitor = if monitor == 0 { MONITOR } else { monitor };
+    // Swarm monitors a task for one second longer than the delay, if `monitor` does not outlast it.
     let watched = if delay >= monitor { delay.saturating_add(1_000) } else { monitor };
 
     (delay > 0 || monitor != MONITOR).then(|| {
@@ -71,13 +71,15 @@ fn delay(spec: &ServiceSpec) -> Option<String> {
     })
 }
 
-/// Explains when a new task counts as running, if a health check delays that.
+/// Says how long a new task takes to pass its first health check. Returns `None` if that is no different from
+/// `assumptions.start`, the assumed time for any container to start.
 fn health(spec: &ServiceSpec, update: &Update, assumptions: Assumptions) -> Option<String> {
     let check = spec.task_template.container_spec.healthcheck.as_ref();
     let start = if check.is_some_and(|it| !it.test.is_empty()) {
         usual(spec, assumptions).start
     } else {
-        // The image may have a health check, which only the simulation knows.
+        // The image may have a health check, which only the simulation knows, so measure the first new task that runs.
+        // It can start once its image is pulled and, with `stop-first`, the old task in its place has stopped.
         let runs = update.steps.iter().find(|it| it.what == Happens::Runs)?;
         let before = update.steps.iter().filter(|it| it.place == runs.place && it.at < runs.at);
         let ready = before.filter_map(|step| match step.what {
@@ -85,6 +87,7 @@ fn health(spec: &ServiceSpec, update: &Update, assumptions: Assumptions) -> Opti
             Happens::Stopped => Some(step.at),
             _ => None,
         });
+        // The times are in milliseconds. A measured time within a second of the assumed one counts as the same.
         runs.at.checked_sub(ready.max()?).filter(|it| it.abs_diff(assumptions.start) >= 1000)?
     };
 

@@ -183,7 +183,8 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, Phrase)]) -> Phrase {
     }
 }
 
-/// Says what works. The status can still be bad, for a reason that only `diff` shows.
+/// Returns the headline of a plan that has no problem to quote, such as `all 3 tasks can run`. The status can still be
+/// bad, for a reason that only `diff` shows.
 fn headline_without_cause(planned: &SwarmPlan) -> Phrase {
     let plan = planned.plan;
     let what_works = success(&[planned]);
@@ -195,13 +196,15 @@ fn headline_without_cause(planned: &SwarmPlan) -> Phrase {
         }
         // The caller names the nodes that are down, which explains the risk.
         _ if plan.cluster.down_nodes().next().is_some() => what_works,
+        // `what_works` already names the services that might not recover from `--down` or `--drain`.
         _ if !planned.failures.possible_losses(plan).is_empty() => what_works,
         _ => format!("{what_works}, but `{}` shows a risk", diff_command(planned.selection)),
     };
     Phrase::with_success(text, planned)
 }
 
-/// Names two fatal `causes`. Of more, it names only the first and the answer to `--down` or `--drain`, and counts the rest.
+/// Returns the headline of a plan with at least two fatal problems, which come first in `causes`. Two are both named.
+/// Of more, it names only the first and the answer to `--down` or `--drain` (`NotSurvived`), and counts the rest.
 fn headline_of_several(causes: &[(Cause, Phrase)], fatal_count: usize) -> Phrase {
     let (_, first) = &causes[0];
     let second = if fatal_count == 2 {
@@ -218,23 +221,27 @@ fn headline_of_several(causes: &[(Cause, Phrase)], fatal_count: usize) -> Phrase
         text: first.text.clone()
             + &second.map_or_default(|it| format!("; {}", it.text))
             + &rest.unwrap_or_default(),
+        // The caller appends the answer to `--down` or `--drain` unless the text has it.
         has_answer: first.has_answer || second.is_some_and(|it| it.has_answer),
     }
 }
 
-/// Names a `risk` after what works, unless that would mislead.
+/// Returns the headline of a plan whose worst problem is a `risk` that is not fatal. It usually starts with what works,
+/// as in `all 3 tasks can run, but …`, unless the deploy fails anyway or a service might not run.
 fn headline_of_risk(planned: &SwarmPlan, risk: &Phrase) -> Phrase {
     let plan = planned.plan;
     if planned.status_with_rejected() == DeployStatus::Fails {
         return deploy_stops(planned).into();
     }
 
-    // If a service will not run, that is the news. The caller adds the answer to `--down` or `--drain`.
+    // If a service might not run, the headline starts with that: a global service that matches no node, or else a
+    // finding that can stop tasks. With `--down` or `--drain`, such a finding does not displace the answer.
     let stopping = planned.other_findings().into_iter().find(|it| might_stop_tasks(it));
     let stopping = stopping.filter(|_| plan.what_if.is_none());
     let not_running =
         no_node_clause(planned).or_else(|| Some(planned.message_with_service(stopping?)));
     if let Some(clause) = not_running {
+        // The risk can be this very problem, which is named only once.
         let text =
             if clause.contains(&risk.text) { clause } else { format!("{clause}; {}", risk.text) };
         Phrase { text, ..*risk }
@@ -266,6 +273,7 @@ pub(in crate::output::plan) fn success(swarms: &[&SwarmPlan]) -> String {
     if !answers.is_empty() {
         return Vec::from_iter(answers).join("; ");
     }
+    // Without the real nodes, it is not known whether the tasks fit, so the headline only speaks of updates.
     if swarms.iter().any(|it| it.hides_nodes()) {
         return updatable(swarms);
     }
@@ -505,14 +513,20 @@ pub(in crate::output::plan) fn resumed(plan: &Plan) -> Vec<String> {
 /// Warns about running services that seem unchanged, but whose settings the inventory has only in
 /// part.
 pub(in crate::output::plan) fn partly_known(plan: &Plan) -> Option<String> {
+    // The warning adds nothing if tasks are replaced anyway, or if Swarm refuses the change.
     let seems_unchanged =
         |it: &Change| it.is_partly_known && it.replaced == 0 && it.refused.is_none();
-    let is_open = |service: &&Service| {
+    // A job runs again with every deploy, whatever its settings.
+    let might_restart = |service: &&Service| {
         service.change.as_ref().is_some_and(seems_unchanged) && !service.spec.mode.is_job()
     };
 
-    let services: Vec<&str> =
-        plan.services.iter().filter(is_open).map(|it| plan.facts.shown_name(it.name)).collect();
+    let services: Vec<&str> = plan
+        .services
+        .iter()
+        .filter(might_restart)
+        .map(|it| plan.facts.shown_name(it.name))
+        .collect();
     (!services.is_empty()).then(|| {
         format!(
             "The inventory does not contain all settings of {}, so tasks might also restart. `--live` \

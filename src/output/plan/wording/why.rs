@@ -37,7 +37,7 @@ pub(in crate::output::plan) fn why(plan: &Plan, service: &Service) -> Option<Str
     // First say which nodes are eligible, then how `spread` preferences divide the tasks, and then which nodes are
     // full.
     let mut parts = vec![if is_global { everywhere(plan, why) } else { choice(plan, why) }];
-    parts.extend(why.spread.iter().map(spread));
+    parts.extend(why.spread.iter().map(describe_spread));
     if why.full.len() > REASONS {
         let nodes: usize = why.full.iter().map(|it| it.nodes.len()).sum();
         parts.push(format!("{} are full", format_count(nodes, "node")));
@@ -104,7 +104,9 @@ fn conditions(why: &Why, nodes: usize) -> String {
     join_with_and(&phrases)
 }
 
-fn spread(spread: &Spread) -> String {
+/// Says how many tasks a `spread` preference puts on the nodes with each value of its label, as in "spread over
+/// `node.labels.zone`: 2 in a, 1 in b".
+fn describe_spread(spread: &Spread) -> String {
     let value = |(value, tasks): (&String, &usize)| {
         if value.is_empty() {
             return format!("{tasks} without the label");

@@ -9,17 +9,19 @@ use swarm_plan_core::swarm::lifetime::calls;
 /// Returns the names of the services that are down, and that a crashing service calls, also through others. The most
 /// distant one comes first, as it is the likeliest cause.
 pub(super) fn down<'a>(service: &'a RunningService, swarm: &'a DeployedState) -> Vec<&'a str> {
-    // No other service is to blame for a task whose program never started.
     let versions = service.versions();
+    // After a rollback, the current spec is the old one, so the failed task belongs to another version.
     let tasks = if service.update == UpdateState::RollbackCompleted {
         Vec::from_iter(versions.last_failure())
     } else {
         versions.tasks_of(&service.spec.task_template)
     };
+    // No other service is to blame for a rejected task, whose program never started.
     if !tasks.iter().any(|it| versions.has_failed(it) && it.state != TaskState::Rejected) {
         return Vec::new();
     }
 
+    // Search breadth-first, so that `reached` is ordered by distance and starts with the service itself.
     let mut seen = BTreeSet::from([&service.spec.name]);
     let mut reached = vec![service];
     let mut next = 0;

@@ -190,6 +190,8 @@ impl WatchDetails {
         details.has_recent_update || (details.is_one_shot && self.is_changed(progress))
     }
 
+    /// Returns the way back for a service whose rollback Swarm has paused. An update without options resumes it, unless
+    /// the version that it goes back to fails too.
     fn resume_rollback(
         &self,
         service: &RunningService,
@@ -198,7 +200,8 @@ impl WatchDetails {
     ) -> Undo {
         let name = &service.spec.name;
         if service.versions().current() == VersionState::Failed {
-            // A rollback leads to a bad release if there were two in a row, or if it is run twice.
+            // A rollback leads to a bad release if there were two in a row, or if it is run twice. Another version is
+            // only offered if it is known to have worked.
             if let Ok(target) = self.target(service)
                 && target.has_served
             {

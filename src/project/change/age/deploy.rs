@@ -36,13 +36,15 @@ pub(in crate::change) fn set_ages(
     // Without a diff, as when Docker refuses the files, the findings keep the ages that they have.
     let DeployAnalysis { diff: Some(diff), report, .. } = outcome else { return };
     let findings = &mut report.findings;
-    // Only `check` knows whether another stack needs an ignore comment. Its new findings are adopted below.
+    // With a Git revision, `impact` has the findings of `check` for the whole repository. Only that knows whether
+    // another stack needs an ignore comment, so its `unused-ignore` findings are adopted below in place of these.
     if old.impact().is_some() {
         findings.retain(|it| it.rule != swarm_plan_lint::rules::id::UNUSED_IGNORE);
     }
 
     if let OldState::Swarm(swarm) = old {
         let edits_in = |diff| SwarmEdits::new(diff, sources, inputs, &swarm.real.configs);
+        // If the deploy reverts the last one, also compare with the swarm before that, whose problems are not new.
         let reverts = report.change.as_ref().map(|it| &it.running.reverts);
         let earlier_swarm =
             reverts.and_then(|it| it.swarm_before_last_deploy(diff, &prepared.stack));
@@ -60,15 +62,18 @@ pub(in crate::change) fn set_ages(
         // The deploy can have findings that `check` lacks, such as those of the simulation. Look for those in the old
         // files. Then carry over the new findings of `check`, which the deploy may lack or not have marked.
         compare_remaining(findings, &decided, old_files, least);
+        // `check` places all tasks from scratch, so it may find no room for a task that Swarm would leave running.
         decided.retain(|it| !evicts_running_task(it, findings, diff));
         adopt_new_findings(findings, &decided, &report.silenced);
     }
 }
 
-/// Sets the ages of the `findings` of a deploy to a running swarm, except those that stay below the severity `least`.
+/// Marks the `findings` of a deploy to a running swarm as new or existing, by the `edits` that it makes there. Those
+/// that stay below the severity `least` are skipped.
 ///
 /// If the deploy undoes the last one, `since_earlier` has its edits since the state before that. A finding that comes
-/// back with that state is not new, unless it is about a reference: a service that was removed since leaves no trace.
+/// back with that state is not new. The exception is a broken reference to another service: that state is rebuilt from
+/// the running services, so it lacks any that were removed since.
 fn set_ages_from_edits(
     findings: &mut [Finding],
     edits: &SwarmEdits,
@@ -86,6 +91,7 @@ fn set_ages_from_edits(
 
     // `highest_level` is the severity that a finding gets if it turns out to be new.
     for finding in findings.iter_mut().filter(|it| it.highest_level() >= least) {
+        // One finding can join several locations. If one of them is new, make that the main one.
         finding.lead_with(|part| matches!(age_of(part), Age::New(_)));
         // A finding of a rule about changes is new from the start, and stays so.
         let age = if finding.is_new() { finding.stage.age } else { age_of(finding) };
@@ -108,6 +114,8 @@ fn findings_of_check<'a>(
     };
 
     let findings = impact.findings.iter();
+    // If Docker rejects the files of the revision, `diff` compares with the last version that could have been deployed,
+    // so the ages have to be corrected.
     let replaces_rejected_base =
         matches!(old.fixed_rejection(), Some(FixedRejection::ComparedWith(_)));
     if replaces_rejected_base {
@@ -117,16 +125,20 @@ fn findings_of_check<'a>(
     }
 }
 
-/// Corrects the ages of `findings` if the `deployable` version replaces a base that Docker rejects. A finding that only
-/// the rejected base lacks is not new.
+/// Returns the `findings` of `check` with their ages relative to the last `deployable` version of a stack.
+///
+/// `check` has compared them with a base that Docker rejects, and so was never deployed. A finding that is missing
+/// there is not new if the deployable version has it.
 fn compared_with_deployable<'a>(
     findings: impl Iterator<Item = &'a Finding>,
     deployable: &OldStack,
 ) -> Vec<Finding> {
     let mut findings: Vec<_> = findings.cloned().collect();
+    // Checking the old files is slow, and can only turn new findings into existing ones.
     if findings.iter().any(Finding::is_new) {
         let are_absent = deployable.findings().locate_new(&mut findings);
         for (finding, is_absent) in findings.iter_mut().zip(are_absent) {
+            // The old files can have a finding about their own `State`, but not one about what this update does.
             if !is_absent && finding.origin == FindingOrigin::State {
                 mark_existing(finding, WhyExisting::PresentInBase);
             }
@@ -159,8 +171,9 @@ fn findings_on_listed_nodes(inputs: &DeployInputs, old: &OldStack) -> Vec<Findin
     findings
 }
 
-/// Looks in the old files for the findings that are not among the `decided` ones. For example, `check` does not report
-/// a finding that depends on the tasks that already run, and `diff old.yml new.yml` has no decided findings at all.
+/// Marks the `findings` of a deploy as new or existing by looking for them in the `old` files. It skips those that
+/// `check` has already `decided`. For example, `check` does not report a finding that depends on the tasks that already
+/// run, and `diff old.yml new.yml` without an inventory has no decided findings at all.
 fn compare_remaining(
     findings: &mut [Finding],
     decided: &[&Finding],
@@ -169,6 +182,7 @@ fn compare_remaining(
 ) {
     let decided: FxHashSet<_> = decided.iter().map(|it| (it.rule, it.span)).collect();
     let needs_comparison = |finding: &Finding| {
+        // A finding about the update or the restart itself cannot be found in the old files alone.
         let is_about_update =
             matches!(finding.origin, FindingOrigin::Change | FindingOrigin::Restart);
         !is_about_update && !decided.contains(&(finding.rule, finding.span))

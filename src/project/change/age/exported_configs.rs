@@ -58,8 +58,10 @@ impl<'a> ExportedConfigs<'a> {
         })
     }
 
-    /// Names the configs in a `state` after their targets, so that `site_v2` has the findings of `site_v1`. Returns the
-    /// file of each, by its new name.
+    /// Renames each config in a `state` of the swarm after its service and its path in the container. A config that
+    /// goes from `site_v1` to `site_v2` then has the same name on both sides of a deploy, so that its findings match.
+    ///
+    /// Returns the file with the content of each, by its new name. Configs with unknown content keep their names.
     pub(super) fn rename_in(&self, state: &mut DeployedState) -> BTreeMap<String, PathBuf> {
         let mut files = BTreeMap::new();
         for (service, running) in state.services.iter_mut() {

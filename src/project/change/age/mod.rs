@@ -170,8 +170,10 @@ pub fn add_consequences(stack: &mut StackReport, consequences: Vec<Finding>) {
     stack.findings.sort_by(|a, b| a.place().cmp(&b.place()));
 }
 
-/// Marks the findings as new that came with a base that Docker rejects, because this change is the first to deploy
-/// them. `are_added` says which findings the last deployable version lacks. Returns the highest severity among them.
+/// Marks findings as new although the base has them, if Docker rejects that base: this change is then the first to
+/// deploy them, such as a password that the base added.
+///
+/// `are_added` says which findings the last deployable version lacks. Returns the highest severity of the marked ones.
 pub(super) fn mark_never_deployed(
     findings: &mut [Finding],
     are_added: Vec<bool>,
@@ -179,11 +181,10 @@ pub(super) fn mark_never_deployed(
 ) -> Option<Severity> {
     let mut highest = None;
     for (finding, is_added) in findings.iter_mut().zip(are_added) {
-        if is_added
-            && !finding.is_new()
-            && !finding.stage.listing.is_accepted
-            && finding.severity >= fail_on
-        {
+        let came_with_base = is_added && !finding.is_new();
+        // Only bring back what would have failed the check of the base, which a finding in the baseline does not.
+        let fails_check = !finding.stage.listing.is_accepted && finding.severity >= fail_on;
+        if came_with_base && fails_check {
             settle_age(finding, Age::New(WhyNew::NeverDeployed));
             highest = highest.max(Some(finding.severity));
         }

@@ -11,7 +11,11 @@ use crate::change::base::{ChangeBase, Predecessor};
 use crate::deploy::report::{RepositoryReport, StacksToCheck};
 
 impl ChangeBase {
-    /// Gives each `earlier` finding about a file that has moved the identities that it has in `today`'s `report`.
+    /// Keeps a warning about a relative path, such as `./conf:/etc/app`, from counting as new if its file has only
+    /// moved.
+    ///
+    /// Findings of two versions are matched by their *identities*. Each `earlier` finding about a moved file therefore
+    /// gets those of its counterpart in `today`'s `report`.
     pub(super) fn follow_moved_files(
         &self,
         earlier: &mut RepositoryReport,
@@ -30,7 +34,9 @@ impl ChangeBase {
                     new.cause(),
                     Some(FindingCause::RelativePath { is_off_nodes: true, .. })
                 ) {
-                    // If the stack file has moved too, the path is written as before, but the warning is new.
+                    // The deploy runs outside the swarm, so the nodes keep their copies at the old path, and the
+                    // warning is new. If the stack file has moved too, the path is written as before and would still
+                    // match, so clear the identities of an old finding whose path is gone.
                     let is_outdated = |old: &&mut Finding| {
                         let path = old.resolved_path();
                         has_same_subject(old, new)
@@ -65,16 +71,19 @@ impl FileVersions<'_> {
                 .is_some_and(|(from, to)| from != to && self.has_moved(from.as_ref(), to.as_ref()))
     }
 
-    /// Whether all that the base has at the path `from` has left it, and arrived at `to`. A directory can lose files on
-    /// the way, and a file can get either a new name or new content.
+    /// Whether the change has moved a file or a directory from the path `from` to `to`: nothing is left at the old
+    /// path, and at least one of its files has arrived at the new one.
     fn has_moved(&self, from: &Path, to: &Path) -> bool {
+        // If `to` existed before, the mount has switched to other files.
         if !self.old.committed(to).is_empty() {
             return false;
         }
 
         let exists = |path: &Path| self.new.size(path).is_ok();
         let has_arrived = |file: &Path| match file.strip_prefix(from) {
+            // `from` is a directory, and its files keep their relative paths.
             Ok(below) if !below.as_os_str().is_empty() => exists(&to.join(below)),
+            // `from` is a single file, which must keep either its name or its content.
             _ if from.file_name() == to.file_name() => exists(to),
             _ => self
                 .old
