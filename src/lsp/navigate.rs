@@ -47,14 +47,16 @@ impl NavigationCursor {
         all.iter().filter(move |it| it.path == self.path && holds(&it.range))
     }
 
-    /// Returns the symbol to rename: the one at the position, or the service's name in a host.
+    /// Returns the symbol that a rename at the cursor applies to. If the cursor is on a host name, such as `db` in
+    /// `postgres://db:5432`, that is the service of this name.
     pub(super) fn renamed(&self, server: &Server) -> Option<Symbol> {
         self.symbol.clone().or_else(|| {
             let stacks = StacksAroundFile::of(server, &self.path);
-            let all = stacks.own_hosts();
-            let host = self.hosts(&all).next()?;
+            let mentions = stacks.own_hosts();
+            let host = self.hosts(&mentions).next()?;
             let name = host.services.first()?.service.clone();
-            let range = stacks.certain_name(host, &name, &all)?;
+            // The host may only be an alias, or be shared by services for which it means different things.
+            let range = stacks.certain_name(host, &name, &mentions)?;
             Some(Symbol {
                 kind: SymbolCategory::Service,
                 name,
@@ -115,7 +117,8 @@ fn symbols_of(
     found
 }
 
-/// Handles `textDocument/definition`.
+/// Handles `textDocument/definition`. A variable leads to its line in an env file, a name in a Traefik label to the
+/// place that defines it, and any other name to its declaration.
 pub(super) fn definition(server: &mut Server, params: &DefinitionParams) -> Vec<Location> {
     let Some(cursor) = NavigationCursor::at(server, &params.text_document_position_params) else {
         return Vec::new();
@@ -128,16 +131,17 @@ pub(super) fn definition(server: &mut Server, params: &DefinitionParams) -> Vec<
         return found.iter().filter_map(|(path, range)| locator.locate(path, range)).collect();
     }
 
-    let all = if let Some(symbol) = &cursor.symbol {
+    let occurrences = if let Some(symbol) = &cursor.symbol {
         symbols::all(&cursor.trees, symbol)
     } else {
+        // The cursor may be on a host name, as in `postgres://db:5432`, which leads to the services that answer to it.
         let stacks = StacksAroundFile::of(server, &cursor.path);
         let hosts = stacks.own_hosts();
         symbols_of(server, &stacks, &cursor.hosts(&hosts).flat_map(|it| &it.services).collect())
     };
 
     let mut locator = LocationConverter::new(server);
-    all.iter().filter(|it| it.is_declaration).filter_map(|it| locator.symbol(it)).collect()
+    occurrences.iter().filter(|it| it.is_declaration).filter_map(|it| locator.symbol(it)).collect()
 }
 
 /// Handles `textDocument/references`. The references of a service include the hosts that lead to it.

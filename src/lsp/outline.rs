@@ -323,12 +323,14 @@ pub(super) fn links(server: &mut Server, params: &DocumentLinkParams) -> Vec<Doc
     found
 }
 
-/// Visits the strings of the first four levels with their paths, except those from an alias.
+/// Visits the strings that could become links, each with the keys that lead to it. Skips those that come from an alias
+/// (`via`), whose text is at the anchor.
 fn for_each_text(root: &Node, mut visit: impl FnMut(&[String], &str, Span)) {
     let mut open = vec![(Vec::<String>::new(), root)];
     while let Some((path, node)) = open.pop() {
         let below = |step: String| path.iter().cloned().chain([step]).collect::<Vec<_>>();
         match &node.value {
+            // The deepest link is four levels down, at `services.web.env_file.0`.
             _ if node.place.via.is_some() || path.len() > 4 => {}
             Yaml::Map(map) => {
                 let own = map.entries.iter().filter(|it| it.key.via.is_none());
@@ -348,15 +350,18 @@ fn for_each_text(root: &Node, mut visit: impl FnMut(&[String], &str, Span)) {
 /// Returns the URL of an image's page on Docker Hub, or `None` if the image is hosted elsewhere.
 fn hub(image: &str) -> Option<Uri> {
     let name = swarm_plan_core::image::image_repository_name(image);
+    // The name goes into the URL without escaping.
     let plain = |c: char| c.is_ascii_alphanumeric() || "._-/".contains(c);
     if !name.chars().all(plain) || name.is_empty() {
         return None;
     }
 
     let page = match name.split_once('/') {
+        // Official images, such as `nginx`, have their pages under `_`.
         None => format!("_/{name}"),
         // A first component with a dot, or `localhost`, names another registry.
         Some((host, _)) if host.contains('.') || host == "localhost" => return None,
+        // Names on Docker Hub have at most two components.
         Some((_, rest)) if rest.contains('/') => return None,
         Some(_) => format!("r/{name}"),
     };

@@ -49,12 +49,16 @@ impl Server {
         (*version == self.documents.get(path).map(|it| it.version)).then_some(sent)
     }
 
-    /// Returns the burst that the next edit of a document belongs to, which is a new one after a pause.
+    /// Returns the burst that the next edit of a document belongs to: the running one, or a new one after a pause.
+    ///
+    /// A *burst* is a series of edits without a pause. It remembers the diagnostics that the editor showed before it,
+    /// because no new ones are shown while the user types.
     pub(super) fn next_burst(&mut self, path: &Path) -> Option<EditBurst> {
         let sent = self.sent_diagnostics(path).cloned();
         let document = self.documents.get_mut(path)?;
         if document.is_being_typed() {
             let mut burst = document.burst.take()?;
+            // More typing must not bring back a diagnostic that has already disappeared.
             if let Some(sent) = &sent {
                 burst.forget_fixed(sent);
             }
@@ -62,7 +66,8 @@ impl Server {
         }
 
         let shown = sent.unwrap_or_else(|| {
-            // The first key came before the first diagnostics. The panic hook prints any error.
+            // The client has no diagnostics for this version yet, so check its stacks first. The panic hook prints any
+            // error.
             let _ = self.catch_panic(|server| {
                 pull::check_users(server, path);
                 Ok(Value::Null)
@@ -72,11 +77,14 @@ impl Server {
         Some(EditBurst::start(self.documents.get(path)?, shown))
     }
 
-    /// Handles an edit to a document that is not saved.
+    /// Handles an unsaved edit to a document. The stacks of a stack file are checked again without waiting for the user
+    /// to pause. An edit to any other file only reaches the checks after the pause.
     pub(super) fn edited(&mut self, path: &Path) {
         if self.is_stack(path) {
             self.pass_to_checks(path);
             self.projects.invalidate_after_edit(path);
+            // These earlier checks supply the diagnostics that a half-typed line hides. Only the stacks of this file
+            // are being typed in.
             self.last_intact.retain(|key, _| key.files.iter().any(|it| it == path));
             self.mark_stale_after_edit(path);
         }
@@ -84,6 +92,7 @@ impl Server {
 
         let now = Instant::now();
         self.last_edit = Some(now);
+        // Errors about an unfinished word, such as `imag`, are held back until this time.
         self.reveal_deadline =
             Some(now + UNFINISHED_DELAY.max(self.client.settings.diagnostic_delay));
         self.stop_typing_if_paused();
@@ -123,8 +132,8 @@ impl Server {
         self.publish_again();
     }
 
-    /// Passes what was typed in a document to the checks, and marks the stacks that this can affect. Returns whether
-    /// there can be any.
+    /// Catches up after the user has paused typing in a document: lets the checks read its new text, and marks the
+    /// stacks that it can affect as stale. Returns whether the edits can affect any stack.
     fn end_burst(&mut self, path: &Path) -> bool {
         if let Some(burst) = self.documents.get_mut(path).and_then(|it| it.burst.as_mut()) {
             burst.has_ended = true;
@@ -133,16 +142,20 @@ impl Server {
         let before = self.files();
         let has_changed = self.pass_to_checks(path);
         let affects_stacks = match self.role(path) {
+            // Only the stacks that read this file, or that conflict with them, have changed inputs.
             DocumentRole::Stack | DocumentRole::Draft => {
                 self.mark_stale_after_edit(path);
                 return true;
             }
             DocumentRole::Inventory | DocumentRole::Settings => has_changed,
+            // Another file, such as an env file or a script, counts if a check has read it, or if discovery has a use
+            // for its old or its new text.
             DocumentRole::Nothing => {
                 [before, self.files()].iter().any(|it| self.projects.depends_on(path, it))
             }
         };
         if affects_stacks {
+            // Any stack can have changed, so no earlier diagnostics may be restored.
             self.last_intact.clear();
             self.mark_all_stale();
         }

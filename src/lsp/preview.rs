@@ -65,16 +65,16 @@ fn placements_after(comparison: &ReviewedComparison) -> Vec<PlacementSummary> {
 }
 
 impl DeployPreview {
-    /// Computes the preview of a stack.
+    /// Predicts what a deploy of the stack does to each service, for code lenses and hints.
     ///
-    /// It is compared with the first of these: the `running` swarm, the saved swarm in the inventory, or its `past`.
-    /// Without any, the summaries count the tasks that can run.
+    /// The stack is compared with the first of these: the `running` swarm, the saved swarm in the inventory, or the
+    /// last commit, which `past` describes. Without any, the summaries count the tasks that can run.
     pub(super) fn compute(
         snapshot: &CheckSnapshot,
         running: Option<&RunningSwarm>,
         past: &SinceLastCommit,
     ) -> Self {
-        // A diagnostic says why Docker refuses the files, as far as that is certain.
+        // Files that Docker refuses get no summaries. A diagnostic gives the reason, as far as that is certain.
         let mut preview = if analysis::refusal(&snapshot.analysis.stack).is_some() {
             Self { is_refused: true, ..Self::default() }
         } else {
@@ -82,6 +82,7 @@ impl DeployPreview {
                 .unwrap_or_else(|| Self::of_task_counts(snapshot))
         };
 
+        // Add an entry even if there is no summary, because a service without one would get the lens "new service".
         for service in &snapshot.analysis.stack.services {
             preview.summaries.entry(service.name.value.clone()).or_default();
         }

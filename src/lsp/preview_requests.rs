@@ -31,7 +31,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use gen_lsp_types::{Range as LspRange, TextDocumentIdentifier};
+use gen_lsp_types::{MessageType, Range as LspRange, TextDocumentIdentifier};
 use lsp_server::{ErrorCode, RequestId};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -173,10 +173,12 @@ impl Server {
         self.previews.pending.iter().map(|it| it.deadline).min()
     }
 
-    /// Responds to pending requests whose preview is current or whose deadline has passed.
+    /// Responds to the pending requests for code lenses and inlay hints whose preview is current or whose deadline has
+    /// passed.
     pub(super) fn answer_preview_requests(&mut self) -> io::Result<()> {
         let now = Instant::now();
         for request in std::mem::take(&mut self.previews.pending) {
+            // `catch_panic` can only return JSON. After a panic, the preview counts as outdated.
             let is_current =
                 self.catch_panic(|server| Ok(json!(server.poll_preview(&request.path))));
             let is_current = is_current.is_ok_and(|it| it == true);
@@ -185,6 +187,7 @@ impl Server {
                 continue;
             }
 
+            // An outdated answer is corrected later, by asking the client to refresh.
             self.previews.needs_refresh |= !is_current;
             let answer = self.catch_panic(|server| {
                 Ok(hints::answer(server, &request.path, request.kind, request.range))
@@ -235,16 +238,18 @@ impl Server {
     /// Stores a result from the background thread and responds to the requests that it satisfies.
     pub(super) fn handle_preview_result(&mut self, result: PreviewResult) -> io::Result<()> {
         self.previews.is_computing = false;
-        let is_typed = self.has_unsaved_edits(&result.snapshot);
-        self.previews.store(result, is_typed);
+        let has_unsaved_edits = self.has_unsaved_edits(&result.snapshot);
+        self.previews.store(result, has_unsaved_edits);
 
         if let Some(failure) = self.previews.swarm.take_failure() {
             let message = format!("{failure}. Lenses do not compare with the running swarm.");
-            self.notify("window/logMessage", json!({ "type": 2, "message": message }))?;
+            let params = json!({ "type": MessageType::Warning, "message": message });
+            self.notify("window/logMessage", params)?;
         }
 
         self.answer_preview_requests()?;
-        // If that started another computation, `needs_refresh` stays set until its result arrives.
+        // The client must refresh if it has got an outdated answer. If the pending requests have started another
+        // computation, `needs_refresh` stays set until its result arrives.
         if self.previews.is_computing || !std::mem::take(&mut self.previews.needs_refresh) {
             return Ok(());
         }
@@ -276,14 +281,16 @@ impl PreviewState {
     /// A held entry still records the new snapshot and swarm. It therefore counts as current,
     /// and the same preview is not computed again. A computation that panicked is treated like a
     /// refused stack, with an empty preview.
-    fn store(&mut self, result: PreviewResult, is_typed: bool) {
+    fn store(&mut self, result: PreviewResult, has_unsaved_edits: bool) {
         let PreviewResult { snapshot, others, preview, running } = result;
         let key = snapshot.job.key.clone();
         let is_refused = preview.as_ref().is_none_or(|it| it.is_refused);
+        // Keep the lenses from flickering: hold the last accepted preview if Docker refuses the stack only since an
+        // unsaved edit within one entry, which the user is probably still typing.
         if let Some(cached) = self.cache.get_mut(&key)
             && is_refused
             && !cached.preview.is_refused
-            && is_typed
+            && has_unsaved_edits
             && is_half_typed(&cached.previewed, &snapshot)
         {
             cached.latest = snapshot;

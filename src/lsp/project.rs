@@ -366,10 +366,13 @@ impl ProjectCache {
         found.project.stacks.iter().map(|it| self.job(&found, it, files)).collect()
     }
 
-    /// Returns the jobs of the stacks in a workspace folder. Each belongs to the same project as if its file were open.
+    /// Returns the checks to run for the stacks in a workspace folder. Each stack is found in the same project as if
+    /// one of its files were open, so that opening the file does not change its diagnostics.
     pub(super) fn below(&self, folder: &Path, files: &EditorFiles) -> Vec<CheckJob> {
         let mut jobs = Vec::new();
+        // Any path in the folder selects its project. The settings file need not exist.
         for job in self.all(&folder.join(SETTINGS), files) {
+            // The project can be a repository of which the folder is only a part.
             let Some(file) = job.key.files.iter().find(|it| it.starts_with(folder)) else {
                 continue;
             };
@@ -377,6 +380,7 @@ impl ProjectCache {
             if root == job.deploy.source.root {
                 jobs.push(job);
             } else {
+                // The file belongs to another project, such as a repository inside the folder.
                 jobs.extend(self.stacks_with(file, files));
             }
         }
@@ -402,13 +406,16 @@ impl ProjectCache {
         self.job(&found, &found.project.alone(path), files)
     }
 
+    /// Describes the check of a discovered `stack`, with the settings and the inventory of nodes that apply to it.
     fn job(&self, found: &Discovery, stack: &StackDefinition, files: &EditorFiles) -> CheckJob {
         let project = &*found.project;
+        // These are looked up from the stack's first file. Without one, `-` stands in for a file in the project's root.
         let first = normalize_path(&project.path(stack.files.first().map_or("-", String::as_str)));
         let configuration = self.configuration(&first, files);
         let mut deploy = StackDeploy::found(project, stack, configuration.as_deref())
             .map_paths(|it| normalize_path(&it));
 
+        // An inventory that is set in the editor overrides all others.
         deploy.swarm.nodes = self.named_nodes(&first);
         if deploy.swarm.nodes.is_none() {
             deploy.find_nodes(
@@ -466,6 +473,7 @@ pub(super) fn missing(
         help: Some("use a path relative to the directory of this file".to_owned()),
     });
 
+    // A pattern such as `stacks/*.yml` is among the files of a stack only if it has matched nothing.
     let is_in_stack = |path: &Path| project.stacks_with(path).next().is_some();
     let entries = settings.settings.stacks.iter();
     of_inventory

@@ -38,10 +38,12 @@ impl Server {
         let jobs = self.jobs(&files);
         self.check_settings(&files);
 
+        // A client that pulls diagnostics triggers the checks with its requests. For any other, check and push them.
         if self.client.pulls {
             self.drop_unused_stacks();
         } else {
-            // The stacks that wait for a pause, and those of a workspace request, are not among the jobs.
+            // Free the results of the stacks that no open document needs. `jobs` lacks the stacks that wait for a pause
+            // and those of a workspace request, so keep everything at those times.
             if !self.is_typing() && self.workspace_requests.is_empty() {
                 self.retain_stacks(|it| jobs.contains_key(it));
             }
@@ -130,21 +132,23 @@ impl Server {
         self.published.settings = all;
     }
 
-    /// Stores and publishes a result from the worker, unless its round is outdated.
-    pub(super) fn checked(&mut self, it: FinishedCheck) -> io::Result<()> {
-        if it.round != self.round {
+    /// Stores a result from the background thread and publishes its diagnostics. Discards it if anything has changed
+    /// since the check started, which increases `round`.
+    pub(super) fn checked(&mut self, result: FinishedCheck) -> io::Result<()> {
+        if result.round != self.round {
             return Ok(());
         }
 
-        self.published.checking.remove(&it.key);
-        let checks = self.snapshots.get(&it.key).into_iter().chain(&it.snapshot);
+        self.published.checking.remove(&result.key);
+        // Include the files of the previous check, to clear the diagnostics of one that the stack has stopped using.
+        let checks = self.snapshots.get(&result.key).into_iter().chain(&result.snapshot);
         let mut files: BTreeSet<_> = checks.flat_map(|it| it.paths()).map(Path::to_owned).collect();
 
         // A request can have checked the stack meanwhile.
-        let snapshot = it.snapshot.filter(|it| self.is_due(&it.job.key));
+        let snapshot = result.snapshot.filter(|it| self.is_due(&it.job.key));
         // Dropping the old snapshot is slow, so keep it until the diagnostics have been sent.
         let _replaced = snapshot.and_then(|it| self.store_snapshot(it));
-        files.extend(it.key.files);
+        files.extend(result.key.files);
         self.publish(files)?;
         self.check_duration = self.check_started.elapsed();
         Ok(())

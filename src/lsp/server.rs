@@ -161,6 +161,7 @@ impl Server {
             IncomingFrame::Message(Message::Notification(it)) => self.notification(it)?,
             IncomingFrame::Message(Message::Response(it)) => self.response(&it),
             IncomingFrame::Invalid => {
+                // This is the JSON-RPC code for a parse error.
                 let error = json!({ "code": -32700, "message": "this is not a valid message" });
                 self.write(&json!({ "id": null, "error": error }))?;
             }

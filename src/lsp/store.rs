@@ -231,9 +231,10 @@ impl Server {
             .filter(|it| it.source(path).is_some() && !self.is_due_for(&it.job.key, path))
             .collect();
         let mut found = diagnostics::of(path, stacks.clone(), &self.client);
+        // A half-typed line can break the YAML, which must not make the other diagnostics vanish.
         self.restore_hidden_diagnostics(&mut found, path, &stacks);
 
-        // Like the terminal, the list for a whole workspace has only errors and warnings.
+        // A file that is not open gets only errors and warnings, like the report in a terminal.
         if document.is_none() {
             found.retain(|it| {
                 matches!(it.severity, Some(DiagnosticSeverity::Error | DiagnosticSeverity::Warning))

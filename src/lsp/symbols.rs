@@ -201,6 +201,7 @@ impl SymbolCollector<'_> {
 
     /// Records the named volume that a mount uses, if any.
     fn mount(&mut self, it: &Node) {
+        // In the long syntax, `source` names a volume only with `type: volume`.
         if let Some(source) = it.get("source") {
             let kind = it.get("type").and_then(Node::as_text);
             if kind.and_then(MountType::parse) == Some(MountType::Volume) {
@@ -210,7 +211,8 @@ impl SymbolCollector<'_> {
         }
 
         let Some(text) = it.as_text() else { return };
-        // The rest can have variables, with colons of their own.
+        // In the short syntax, as in `data:/var/lib/db`, parse the source with a stand-in target, because the real one
+        // can have variables with colons of their own. A source with a variable is not the volume's name.
         if let Some((source, _)) = text.split_once(':')
             && mount::read(&format!("{source}:/target"))
                 .is_ok_and(|it| it.kind == mount::Kind::Volume)

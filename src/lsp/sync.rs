@@ -174,6 +174,7 @@ impl Server {
         self.all_changed();
     }
 
+    /// Handles `textDocument/didClose`, after which checks read the file on disk instead of the editor's text.
     fn close(&mut self, params: &DidCloseTextDocumentParams) {
         let path = path_of(&params.text_document.uri);
         self.sent_tokens.remove(&path);
@@ -181,11 +182,13 @@ impl Server {
         if document.is_being_typed() {
             self.stop_typing();
         }
-        // The file on disk applies again, and may differ from the closed document.
+        // The cached results still hold if the checks have seen the text that is on disk, and discovery has listed the
+        // file.
         let was_checked = document.checked_text == document.text;
         if was_checked && document.is_on_disk() && self.projects.has_listed(&path) {
+            // Record the file as read from disk, so that a later change to it is noticed.
             self.projects.record(&path);
-            // Its info leaves the list of the workspace.
+            // A closed file shows only errors and warnings, so the workspace's diagnostics must be reported again.
             self.reported_round = None;
         } else {
             self.all_changed();

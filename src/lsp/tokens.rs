@@ -20,6 +20,9 @@ use crate::lsp::trees::ParsedStackFile;
 pub(super) const KINDS: &[&str] =
     &["variable", "operator", "property", "number", "macro", "string"];
 
+/// Stands for any item of a list in a path of keys.
+const LIST_ITEM: &str = "0";
+
 /// A token type. The discriminant is its index in [`KINDS`].
 #[derive(Clone, Copy)]
 enum Kind {
@@ -106,6 +109,8 @@ fn data(
     Some(encode(document, &found, server.client.encoding))
 }
 
+/// Encodes sorted tokens as the protocol requires, with five integers each: the line and the column relative to the
+/// previous token, the length, the type, and the modifiers, of which we use none.
 fn encode(document: &OpenDocument, tokens: &[Token], encoding: ColumnEncoding) -> Vec<u32> {
     let mut data = Vec::with_capacity(tokens.len() * 5);
     let mut line = 0;
@@ -113,6 +118,7 @@ fn encode(document: &OpenDocument, tokens: &[Token], encoding: ColumnEncoding) -
     for (range, kind) in tokens {
         let text = document.text.get(range.clone()).unwrap_or_default();
         let at = document.lines.position(&document.text, range.start);
+        // On a new line, the column counts from the start of that line.
         if at.line != line {
             column = 0;
         }
@@ -147,7 +153,8 @@ struct TokenCollector<'a> {
 }
 
 impl<'a> TokenCollector<'a> {
-    /// Collects the tokens of all strings in the node at `path`, without following aliases.
+    /// Collects the tokens of all strings in the node at `path`. Skips what comes from an alias (`via`), whose text is
+    /// at the anchor.
     fn node(&mut self, node: &'a Node, path: &mut Vec<&'a str>) {
         if node.place.via.is_some() {
             return;
@@ -162,7 +169,7 @@ impl<'a> TokenCollector<'a> {
                 }
             }
             Yaml::List(items) => {
-                path.push("0");
+                path.push(LIST_ITEM);
                 for item in items {
                     self.node(item, path);
                 }
@@ -173,8 +180,12 @@ impl<'a> TokenCollector<'a> {
         }
     }
 
+    /// Collects the tokens in the string at `path`: variables such as `${TAG}`, placeholders such as `{{.Node.ID}}`,
+    /// the parts of a placement constraint, and durations.
     fn scalar(&mut self, value: &str, node: &Node, path: &[&str]) {
         let span = node.span();
+        // Tokens need offsets in the file. If escapes or line breaks make the value differ from it, scan the source
+        // text.
         let (start, text) = match node.place.written {
             SourceMapping::Verbatim(at) => (at as usize, value),
             _ => (span.start(), self.text.get(span.range()).unwrap_or_default()),
@@ -183,12 +194,13 @@ impl<'a> TokenCollector<'a> {
         if text.contains('$') {
             self.variables(start, text);
         }
+        // In a stack file, Swarm fills in such placeholders only below `services`.
         if text.contains("{{") && path.first() == Some(&"services") {
             let all = template::placeholders(text).into_iter();
             let all = all.map(|it| (start + it.range.start..start + it.range.end, Kind::Macro));
             self.found.extend(all);
         }
-        if path.last() == Some(&"0") && is_constraint(path) {
+        if path.last() == Some(&LIST_ITEM) && is_constraint(path) {
             self.constraint(start, text);
         } else if is_duration(text, path) {
             self.found.push((start..start + text.len(), Kind::Number));

@@ -49,19 +49,24 @@ struct WrittenKey<'t> {
 }
 
 impl<'t> WrittenKey<'t> {
-    /// Reads the label or option that starts a word at this offset.
+    /// Reads the Traefik key that begins at `start`: a label such as `traefik.enable`, or an option such as
+    /// `--api.insecure`. Returns `None` if no known key begins there.
     fn at(text: &'t str, start: usize) -> Option<Self> {
+        // A key begins a word, so it follows a space, a quote, or the punctuation of a flow collection.
         if !text.get(..start)?.ends_with([' ', '"', '\'', '[', '{', ',']) {
             return None;
         }
         let prefix = ["traefik.", "--"].into_iter().find(|it| text[start..].starts_with(it))?;
         let start = start + prefix.len();
 
+        // The key ends at its value or at the end of the word. The `:` in a variable such as `${NAME:-web}` does not
+        // end it.
         let mut is_in_variable = false;
         let mut parts = text[start..].split(|c: char| {
             is_in_variable = c == '{' || (is_in_variable && c != '}');
             c == '\n' || (!is_in_variable && (c.is_whitespace() || "=:\"',".contains(c)))
         });
+        // In `command: [--api.insecure]`, the bracket belongs to the list.
         let path = parts.next()?.trim_end_matches(']');
 
         let is_option = prefix == "--";
@@ -125,9 +130,11 @@ impl<'t> TraefikSetting<'t> {
         })
     }
 
-    /// Returns the values that fit at the cursor. `None` if the table of keys does not decide them.
+    /// Returns the completions for the value of this Traefik label or option, such as the names of entry points.
+    /// Returns `None` if the cursor is not in the value, or if there is nothing to offer.
     pub(super) fn choices(&self, server: &Server, path: &Path) -> Option<Vec<SettingChoice>> {
         let typed = self.typed?;
+        // Offer nothing inside an unfinished `${…}`, or inside the backticks around the argument of a rule's matcher.
         let is_in_variable = typed.rsplit_once('$').is_some_and(|(_, rest)| !rest.contains('}'));
         let is_in_quotes = typed.matches('`').count() % 2 == 1;
         if is_in_variable || is_in_quotes {
@@ -135,6 +142,8 @@ impl<'t> TraefikSetting<'t> {
         }
 
         let meaning = match self.key.kind {
+            // This needs the `=`. In `traefik.enable: true`, YAML would read a boolean, which Docker rejects as a
+            // label.
             TraefikKeyType::Boolean if typed.starts_with('=') => {
                 TraefikValueKind::OneOf("true|false")
             }
@@ -145,6 +154,7 @@ impl<'t> TraefikSetting<'t> {
             self.is_for_traefik(stack)
                 .then(|| self.choices_for_meaning(meaning, &ProxyView::of_swarm(stack)))
         };
+        // Merge the choices of all stacks that include the file.
         let all = StacksAroundFile::of(server, path).read(None, find);
         Some(Vec::from_iter(all.into_iter().flatten().collect::<BTreeSet<_>>()))
             .filter(|it| !it.is_empty())
@@ -197,11 +207,15 @@ impl<'t> TraefikSetting<'t> {
         }
     }
 
-    /// Returns the definitions of a name, each with its stack if that is another one.
+    /// Looks up a `name` in the value of this setting, such as a middleware or an entry point, in the `view` that one
+    /// Traefik has of the swarm. Each definition comes with the name of its stack, unless that is the stack being read.
+    /// Without any, the result is `None` or empty.
     fn find(&self, name: &str, view: &ProxyView) -> Option<Vec<(Option<String>, TraefikLocation)>> {
         let meaning = self.key.meaning?;
         if let Some(section) = TraefikSection::of(meaning) {
-            let all = view.find(self.protocol(), section, name, false);
+            // The reference is in a stack file, and not in a configuration file of Traefik.
+            let is_in_file = false;
+            let all = view.find(self.protocol(), section, name, is_in_file);
             let definitions = all.map(|found| {
                 let stack = found.entry.and_then(|it| it.stack.clone());
                 (stack, found.object.node.name_at.clone())
@@ -209,6 +223,7 @@ impl<'t> TraefikSetting<'t> {
             return Some(definitions.collect());
         }
 
+        // Entry points and certificate resolvers are defined in the static options of Traefik itself.
         let section = match meaning {
             TraefikValueKind::EntryPoint => "entrypoints",
             TraefikValueKind::Resolver => "certificatesresolvers",
@@ -219,20 +234,23 @@ impl<'t> TraefikSetting<'t> {
         Some(vec![(seen.stack.clone(), node.name_at.clone())])
     }
 
-    /// Returns the places at which a stack defines a name. Adds the `others` that define it.
+    /// Returns the files and byte ranges at which `stack` defines a `name` that this setting refers to, such as a
+    /// middleware. The names of other stacks that define it are added to `other_stacks`. `file_of` returns the file of
+    /// a span.
     fn definitions_in(
         &self,
         stack: &Stack,
         name: &str,
         file_of: &dyn Fn(Span) -> PathBuf,
-        others: &mut BTreeSet<String>,
+        other_stacks: &mut BTreeSet<String>,
     ) -> Vec<(PathBuf, Range<usize>)> {
         let table = traefik::traefik_routing_table(stack);
         let mut own = Vec::new();
-        for (holder, at) in table.views.iter().filter_map(|it| self.find(name, it)).flatten() {
-            if let Some(holder) = holder {
-                others.insert(holder);
+        for (stack_name, at) in table.views.iter().filter_map(|it| self.find(name, it)).flatten() {
+            if let Some(stack_name) = stack_name {
+                other_stacks.insert(stack_name);
             } else if let Some(file) = at.file() {
+                // It is defined in a configuration file of Traefik, and not in the stack file.
                 own.push((PathBuf::from(&*file.path), file.range.clone()));
             } else {
                 own.push((file_of(at.place.span), at.place.span.range()));
@@ -318,18 +336,21 @@ fn explain(meaning: TraefikValueKind) -> String {
     text.to_owned()
 }
 
-/// Returns the files and bytes that define the name at an offset of the file at `path`.
+/// Finds the definitions of the name at `offset` in the value of a Traefik label or option, for "go to definition". For
+/// `traefik.http.routers.web.middlewares=auth`, they are the places that define the middleware `auth`.
 pub(super) fn definitions(
     server: &Server,
     path: &Path,
     offset: usize,
 ) -> Option<Vec<(PathBuf, Range<usize>)>> {
     let text = &server.documents.get(path)?.text;
+    // `typed` is only set if the cursor is in the value.
     let setting = TraefikSetting::at(text, offset).filter(|it| it.typed.is_some())?;
     let stacks = StacksAroundFile::of(server, path);
     let name = &text[setting.word.clone()];
 
-    // A place has a meaning only among the sources of its own stack, so each holder finds its own definitions.
+    // First search the stacks of this file, which also yields the names of the other stacks that define it (`holders`).
+    // A span is only valid among the files of its own stack, so each of those is then loaded and searched too.
     let mut holders = BTreeSet::new();
     let search = |holder: Option<&str>, others: &mut BTreeSet<String>| {
         let found = stacks.read(holder, |stack, file_of| {

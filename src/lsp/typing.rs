@@ -47,14 +47,16 @@ pub(super) fn hides_change(previous: &CheckSnapshot, now: &CheckSnapshot) -> boo
 pub(super) fn hides_services(previous: &CheckSnapshot, now: &CheckSnapshot) -> bool {
     let files = &now.analysis.stack.files;
     files.iter().any(|file| {
-        let old = previous.source(&now.path(file.source));
-        let old = previous.analysis.stack.files.iter().find(|it| Some(it.source) == old);
+        // Each snapshot has its own source IDs, so find the earlier version of the file by its path.
+        let old_id = previous.source(&now.path(file.source));
+        let old = previous.analysis.stack.files.iter().find(|it| Some(it.source) == old_id);
         let Some(old) = old else { return false };
 
         let before = previous.sources.get(old.source);
         let changed = ChangedLines::between(&before.text, &now.sources.get(file.source).text);
         let names = services(&file.document.root);
         services(&old.document.root).into_iter().any(|(name, at)| {
+            // A service whose own line has changed was renamed or deleted, and is not merely hidden.
             let is_unchanged = changed.line(before.line_of(at.start)).is_some();
             is_unchanged && names.iter().all(|(other, _)| *other != name)
         })

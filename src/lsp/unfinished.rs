@@ -74,7 +74,8 @@ struct WordAtCursor<'a> {
 }
 
 impl<'a> WordAtCursor<'a> {
-    /// Returns `None` if the cursor is inside a word, or in a comment.
+    /// Returns the key or value that ends at the cursor, which the user may still be typing. Returns `None` if the
+    /// cursor is in a comment, or if more text follows it.
     fn at(text: &'a str, offset: usize, role: DocumentRole) -> Option<Self> {
         let place = match role {
             DocumentRole::Settings => toml::place(text, offset),
@@ -82,19 +83,23 @@ impl<'a> WordAtCursor<'a> {
         }?;
         let word = text.get(place.typed.clone())?.trim_end();
         let rest = text[offset..].lines().next().unwrap_or_default().trim();
+        // Skip the closing quotes and brackets that an editor inserts behind the cursor.
         let next = rest.trim_start_matches(|it| it == ' ' || CLOSERS.contains(&it));
 
+        // Only a comment may follow, or the next item of a flow collection such as `[a, b]`.
         let ends_here =
             next.is_empty() || next.starts_with('#') || (place.flow && next.starts_with(','));
         ends_here.then(|| Self {
             text: word,
+            // After `""` or `[]`, the word is empty too, but a value has been typed.
             is_absent: word.is_empty() && !text[..offset].ends_with(CLOSERS),
             is_unclosed: (place.flow || place.quoted) && rest.is_empty(),
             place,
         })
     }
 
-    /// Whether finishing it would remove a diagnostic on or near its line of YAML.
+    /// Whether this unfinished word is the cause of a `diagnostic`, which would go away if the user finished it. The
+    /// caller has checked that the diagnostic is on the word's line, on a key above it, or on the next line.
     fn causes(&self, diagnostic: &Diagnostic, document: &OpenDocument) -> bool {
         let Some(Code::String(rule)) = &diagnostic.code else { return false };
         let text = document.text.as_str();
@@ -106,11 +111,13 @@ impl<'a> WordAtCursor<'a> {
             return true;
         }
 
-        // The key of an unfinished value has the wrong type, but finishing the value does not make it unique.
+        // An unfinished value also causes errors elsewhere: at its own key, at the keys above it, and anywhere on its
+        // line while a quote or bracket is open.
         let name = text.get(marked.clone()).unwrap_or_default().trim_matches(['"', '\'']);
         let is_own_key = self.place.path.iter().any(|it| it == name);
         let is_on_other_line =
             document.lines.line_of(marked.start) != document.lines.line_of(self.place.typed.end);
+        // A repeated key is the exception, because finishing the value does not make it unique.
         (is_own_key || is_on_other_line || self.is_unclosed)
             && !rules::id::REPEATED_KEYS.contains(&rule.as_str())
     }
@@ -170,21 +177,26 @@ impl<'a> WordAtCursor<'a> {
             || (object["additionalProperties"].is_object() && self.starts_name())
     }
 
-    /// Whether it can become something that a stack file allows here.
+    /// Whether more typing can turn this word into a key or value that a stack file allows here, as `imag` can become
+    /// `image`.
     fn fits_stack(&self) -> bool {
         let path: Vec<&str> = self.place.path.iter().map(String::as_str).collect();
         let word = self.text;
 
         shapes(&path, NEWEST).into_iter().any(|shape| match shape {
+            // Nothing has been typed yet, so anything can follow.
             _ if self.is_absent => true,
             Shape::Record(record) if self.may_be_key() => {
+                // Besides the known keys, there are extensions such as `x-logging` and the merge key `<<`.
                 let is_special = |it: &&str| word.starts_with(it) || it.starts_with(word);
                 record.known(NEWEST).any(|it| it.name.starts_with(word))
                     || (["x-", "<<"].iter().any(is_special) && self.starts_name())
             }
+            // The user chooses these keys, such as the names of services.
             Shape::Map(_) if self.place.slot == ExpectedElement::Key => self.starts_name(),
             Shape::Enum(choices) => self.starts_choice(choices),
-            // A number is a whole value, even if it starts like the suggestion `128M`.
+            // For other values, only the usual words that completion offers count. A number is a whole value, even if
+            // it starts like the suggestion `128M`.
             _ => {
                 word.starts_with(char::is_alphabetic)
                     && words::common_at(&self.place.path).is_some_and(|it| self.starts_choice(it))
@@ -205,7 +217,8 @@ impl<'a> WordAtCursor<'a> {
     }
 }
 
-/// Whether a diagnostic is on the last of `lines`, or at another place where an unfinished line causes errors.
+/// Whether a diagnostic is at a place where an unfinished line can cause one. `lines` are those of the document up to
+/// the cursor, so the last is the one being typed.
 fn is_near_last_line(diagnostic: &Diagnostic, lines: &[&str]) -> bool {
     let Some(Code::String(rule)) = &diagnostic.code else { return false };
     let line = diagnostic.range.start.line as usize;
@@ -213,14 +226,16 @@ fn is_near_last_line(diagnostic: &Diagnostic, lines: &[&str]) -> bool {
 
     match diagnostic.severity {
         Some(DiagnosticSeverity::Error | DiagnosticSeverity::Warning) if line == last => true,
-        // A table lacks its required keys until they are typed.
+        // A table in the settings lacks its required keys until they are typed, which is reported at its `[header]`.
         Some(DiagnosticSeverity::Error) if rule == diagnostics::SETTINGS_CODE => {
             lines.iter().rposition(|it| it.starts_with('[')) == Some(line)
         }
+        // A key above is invalid until its value is typed, as `ports:` is while the cursor is on a blank line below it.
         Some(DiagnosticSeverity::Error) if line < last => {
             (rules::is_refusal(rule, Severity::Error) || rule == rules::id::INVALID_INVENTORY)
                 && is_parent_of(lines[line], &lines[line + 1..])
         }
+        // The parser may only notice a missing `:` or quote on the next line. A blank line cannot be the cause.
         _ => {
             let reports_syntax =
                 [rules::id::YAML_SYNTAX, rules::id::INVALID_INVENTORY].contains(&rule.as_str());

@@ -120,36 +120,41 @@ impl Server {
         self.client.folders.iter().any(|it| path.starts_with(it))
     }
 
-    /// Returns a pattern for a file. Those with the same extension share one, so that the client gets few. Returns
-    /// `None` for a missing file outside the workspace and the repositories at `roots`.
+    /// Returns a glob with which the client watches a file for edits. Files with the same extension share one, so that
+    /// the client gets few. Returns `None` for a missing file outside the workspace and the repositories at `roots`.
     fn pattern(&self, path: &Path, roots: &[PathBuf]) -> Option<Pattern> {
-        // Globs have no escapes that all clients know.
+        // Globs have no escapes that all clients know, so let `?` match each special character.
         let name = path.file_name()?.to_str()?.replace(['*', '[', ']', '{', '}', ',', '\\'], "?");
         let glob = match name.rsplit_once('.') {
+            // A name such as `.env` has no extension.
             Some((stem, extension)) if !stem.is_empty() => format!("**/*.{extension}"),
             _ => format!("**/{name}"),
         };
 
         match roots.iter().find(|it| path.starts_with(it)) {
+            // A glob without a base directory applies to all workspace folders.
             _ if self.is_in_workspace(path) => Some(Pattern::contents(None, glob)),
             Some(root) => Some(Pattern::contents(Some(root.clone()), glob)),
+            // Elsewhere, watch only the file itself, and not a whole tree of directories.
             None => {
                 path.is_file().then(|| Pattern::contents(path.parent().map(Path::to_owned), name))
             }
         }
     }
 
-    /// Registers the patterns that the client does not have yet.
+    /// Asks the client to watch the files that match `patterns`, except for the patterns that it already has.
     fn register(&mut self, mut patterns: Vec<Pattern>) -> io::Result<()> {
         patterns.retain(|it| self.watching.patterns.insert(it.clone()));
+        // `is_started` stays false for a client that cannot register watchers.
         if patterns.is_empty() || !self.watching.is_started {
             return Ok(());
         }
 
-        let takes_base = self.client.watches_elsewhere;
+        let supports_base_uri = self.client.watches_elsewhere;
         let watchers: Vec<Value> =
-            patterns.into_iter().map(|it| it.into_watcher(takes_base)).collect();
+            patterns.into_iter().map(|it| it.into_watcher(supports_base_uri)).collect();
 
+        // Each registration needs its own ID, and the number of patterns grows with each one.
         let registration = json!({
             "id": format!("files-{}", self.watching.patterns.len()),
             "method": "workspace/didChangeWatchedFiles",
@@ -162,24 +167,29 @@ impl Server {
         )
     }
 
-    /// Handles `workspace/didChangeWatchedFiles`. Files that Git ignores, such as those of a build, count only if
-    /// they were asked for. An empty list means that anything may have changed.
+    /// Handles `workspace/didChangeWatchedFiles`, by scheduling a comparison of the disk with what was read from it.
+    ///
+    /// Files that Git ignores, such as the output of a build, count only if a check or discovery has accessed them. An
+    /// empty list means that anything may have changed.
     pub(super) fn watched(&mut self, params: &DidChangeWatchedFilesParams) {
         let paths: FxHashSet<PathBuf> = params.changes.iter().map(|it| path_of(&it.uri)).collect();
+        // A change in `.git` can be a new commit, which stacks are compared with.
         let is_of_git = |path: &Path| path.iter().any(|component| component == ".git");
-        let mut matters = self.watching.must_look
+        let mut must_look_again = self.watching.must_look
             || paths.is_empty()
             || paths.iter().any(|it| is_of_git(it) || !Disk.is_ignored(it));
 
-        if !matters {
-            self.projects.for_each_question(|question, path| {
+        if !must_look_again {
+            self.projects.for_each_question(|access, path| {
                 let path = normalize_path(path);
-                matters |= path.ancestors().any(|it| paths.contains(it))
-                    || (question == FileAccess::Names
+                // The event is about the accessed path, a directory above it, or an entry of a directory that was
+                // listed (`Names`).
+                must_look_again |= path.ancestors().any(|it| paths.contains(it))
+                    || (access == FileAccess::Names
                         && paths.iter().any(|it| it.parent() == Some(&*path)));
             });
         }
-        if matters {
+        if must_look_again {
             self.look_soon();
         }
     }

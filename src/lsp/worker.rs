@@ -115,15 +115,19 @@ fn start_checking(events: Sender<ServerEvent>, wanted: Arc<AtomicU64>) -> Sender
     send
 }
 
+/// Starts the thread that compares checked stacks with their last commit, and returns the channel for its requests. If
+/// a comparison has findings, it tells the main loop through `events`, so that they are published.
 fn start_comparing(events: Sender<ServerEvent>) -> Sender<CompareRequest> {
     let (send, receive) = mpsc::channel::<CompareRequest>();
     let run = move || {
         for CompareRequest { snapshot, projects, environment } in receive {
+            // The snapshot is gone if a later check has replaced it.
             let Some(snapshot) = snapshot.upgrade() else { continue };
-            // The panic hook has already printed the error.
+            // `past` stores its result in the snapshot. The panic hook has already printed any error.
             let _ = catch_unwind(AssertUnwindSafe(|| {
                 snapshot.past(&projects, &environment);
             }));
+            // Sending fails if the main loop has ended.
             if !snapshot.consequences().is_empty() && events.send(ServerEvent::Compared).is_err() {
                 return;
             }

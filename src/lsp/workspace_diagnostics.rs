@@ -45,6 +45,7 @@ impl Server {
             }
         };
 
+        // A client without file watchers does not report changes on disk, so look for them at each request.
         self.watching.must_look |= !self.client.registers_watchers;
         self.follow_disk();
         let result_ids = params.previous_result_ids.iter();
@@ -91,10 +92,13 @@ impl Server {
         Ok(())
     }
 
-    /// Begins the oldest request, checks its next stack, or answers it.
+    /// Does one step of the oldest `workspace/diagnostic` request: begins it, checks its next stack, or answers it if
+    /// no stack remains.
     fn advance_workspace_request(&mut self) -> io::Result<()> {
         let mut request = self.workspace_requests.remove(0);
-        if request.jobs.is_some() && self.reported_round != Some(self.round) {
+        let has_begun = request.jobs.is_some();
+        // `round` increases with each change. If there was one since the stacks were collected, start over.
+        if has_begun && self.reported_round != Some(self.round) {
             self.collect_jobs(&mut request);
         }
 
@@ -104,6 +108,7 @@ impl Server {
             Some(None) => return self.end(request),
         }
 
+        // The request keeps its place at the front of the queue until it is answered.
         self.workspace_requests.insert(0, request);
         Ok(())
     }

@@ -20,19 +20,22 @@ pub(super) fn inventory(root: &Node, offset: usize) -> Option<(String, Span)> {
     Some((format!("**{}**: {description}", path.last()?), target.span()))
 }
 
-/// Describes the setting at `offset`. For a rule ID, returns the rule's documentation.
+/// Returns the hover text for the word at `offset` in our TOML settings file, and the span of that word. For a rule ID,
+/// the text is the rule's documentation.
 pub(super) fn settings(text: &str, offset: usize) -> Option<(String, Span)> {
     let place = toml::place(text, offset)?;
     let span = Span::new(SourceId::default(), place.typed.start, place.end);
     let word = text.get(place.typed.start..place.end)?.trim();
 
+    // On a key, the path only leads to the table around it.
     let mut path = place.path;
     if place.slot == ExpectedElement::Key {
         path.push(word.trim_matches('"').to_owned());
     }
 
-    let is_rules = path.len() > 1 && path[path.len() - 2] == "rules";
-    if is_rules && let Some(entry) = path.last().and_then(|it| rules::lookup(it)) {
+    // The keys of a `[rules]` table are rule IDs.
+    let is_in_rules_table = path.len() > 1 && path[path.len() - 2] == "rules";
+    if is_in_rules_table && let Some(entry) = path.last().and_then(|it| rules::lookup(it)) {
         return Some((entry.readable_page(), span));
     }
 

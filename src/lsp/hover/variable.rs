@@ -33,19 +33,22 @@ pub(super) fn at(
     Some((describe(server, path, &used), span))
 }
 
-/// Returns the names in env files that set the variable at `offset`, or `None` if there are none.
+/// Finds where env files set the variable at `offset`, for "go to definition". For `${TAG}` in a stack file, that is
+/// the `TAG` of `TAG=1.2` in each env file of its stacks. Returns `None` if there is no such place.
 pub(in crate::lsp) fn definitions(
     server: &mut Server,
     path: &Path,
     offset: usize,
 ) -> Option<Vec<(PathBuf, Range<usize>)>> {
-    let (used, _) = use_at(&target(&server.tree(path)?.document.root, offset)?, offset)?;
+    let (variable, _) = use_at(&target(&server.tree(path)?.document.root, offset)?, offset)?;
     let files = server.files();
     let jobs = server.projects.stacks_of(path, &files);
     let env_files: BTreeSet<_> = jobs.iter().flat_map(|it| it.deploy.all_env_files()).collect();
     let found = env_files.into_iter().filter_map(|file| {
-        let all = shell_file::as_meant(&files.env_text(file)?).assignments;
-        Some((file.clone(), all.into_iter().rfind(|it| it.name == used.written)?.range))
+        let assignments = shell_file::as_meant(&files.env_text(file)?).assignments;
+        // If a file sets the variable twice, the last assignment wins.
+        let last = assignments.into_iter().rfind(|it| it.name == variable.written)?;
+        Some((file.clone(), last.range))
     });
     Some(found.collect::<Vec<_>>()).filter(|it| !it.is_empty())
 }

@@ -9,11 +9,12 @@ use swarm_plan_project::deploy::{StackDeploy, Workspace};
 
 use crate::review::text::join_abbreviated;
 
-/// Returns a warning if a renamed service keeps running under its old name.
+/// Returns a warning if a renamed service keeps running under its old name, as it does unless the deploy has `--prune`.
+/// `before` and `after` have the files without and with the rename. There is no warning if either cannot be read.
 ///
 /// # Errors
 ///
-/// If both services would write to the same data.
+/// If the old and the new service would write to the same data.
 pub(super) fn left_running(
     deploy: StackDeploy,
     before: &Workspace,
@@ -21,8 +22,10 @@ pub(super) fn left_running(
 ) -> Result<Option<String>, String> {
     let Ok(old) = LoadedStack::read(deploy.clone(), before) else { return Ok(None) };
     let Ok(new) = deploy.read_from(after) else { return Ok(None) };
+    // Treat the files before the rename like a deployed commit, and run the rules about changes.
     let old = OldFiles::revision(old, "HEAD", PreparationDepth::Specs).into();
-    let findings = consequences(&new, None, &old, false).findings;
+    let places_tasks = false;
+    let findings = consequences(&new, None, &old, places_tasks).findings;
 
     let describe = |rule: &str| {
         let finding = findings.iter().find(|it| it.rule == rule)?;

@@ -38,7 +38,10 @@ struct Rename<'a> {
 }
 
 impl<'a> Rename<'a> {
-    /// Finds the stacks of the symbol's file, and those that share with them a file that has the name.
+    /// Starts a rename, by collecting the stacks that it affects and parsing their files.
+    ///
+    /// These are the stacks of the symbol's file, and any that share an edited file with them. For example, a rename in
+    /// `prod.yml` that also edits `base.yml` affects the stack of `base.yml` and `staging.yml`.
     fn new(server: &mut Server, symbol: Symbol, new: &'a str) -> Self {
         let files = server.files();
         let mut pending = vec![symbol.path.clone()];
@@ -59,6 +62,7 @@ impl<'a> Rename<'a> {
             jobs.extend(stacks.into_iter().map(|job| (job.key.clone(), job)));
         }
 
+        // The symbol's own file is needed even if no stack lists it.
         if trees.iter().all(|it| it.path != symbol.path) {
             trees.extend(server.tree(&symbol.path));
         }
@@ -91,12 +95,14 @@ impl<'a> Rename<'a> {
 
         let mut places = self.places()?;
         if is_changed && self.symbol.kind == SymbolCategory::Service {
+            // A service's name is also its host name, as in `postgres://db:5432`.
             warnings.extend(add_hosts(server, &self.symbol, &self.trees, &mut places));
         }
         for (path, range) in places {
             self.edits.insert((path, range.start, range.end), self.new.to_owned());
         }
 
+        // Docker derives an object's name in the swarm, and a secret's path in the container, from the renamed key.
         if is_changed {
             self.keep_real_name(server)?;
             self.keep_paths(server)?;
@@ -157,10 +163,12 @@ pub(super) fn rename(server: &mut Server, params: &RenameParams) -> Result<Value
 fn check_new_name(symbol: &Symbol, new: &str) -> Result<(), String> {
     let fits = match symbol.kind {
         SymbolCategory::Anchor => {
+            // These characters have a meaning of their own in YAML.
             let bad = |c: char| c.is_whitespace() || "[]{},:*&#".contains(c);
             !new.is_empty() && !new.contains(bad)
         }
         _ => {
+            // The name is inserted without quotes, so YAML must read it as a string. That rules out `true` and `123`.
             Names::Object.fits(new)
                 && swarm_plan_lint::rules::framework::edit::to_yaml_scalar(new) == new
         }

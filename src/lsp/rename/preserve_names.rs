@@ -113,7 +113,8 @@ impl Rename<'_> {
         Ok(())
     }
 
-    /// Returns the name that the stacks of `tree` give the object, which `texts` may mention.
+    /// Decides which name in the swarm, such as `shop_data` for the key `data`, an object that `tree` declares has to
+    /// keep when its key is renamed. `texts` are the files that could mention that name.
     fn real_name(&self, tree: &ParsedStackFile, texts: &[Arc<String>]) -> RealName {
         let mut deploys =
             self.jobs.iter().map(|it| &it.deploy).filter(|it| it.source.files.contains(&tree.path));
@@ -123,12 +124,15 @@ impl Rename<'_> {
             .collect();
 
         let is_used = names.iter().any(|name| texts.iter().any(|it| mentions(it, name) > 0));
+        // A volume always needs its name, because its data is stored under it.
         if self.symbol.kind != SymbolCategory::Volume && !is_used {
             return RealName::Unused;
         }
 
+        // A mention of the full name confirms the stack's name, which is otherwise a guess if no deploy spells it out.
         let is_guess =
             !is_used && deploys.any(|it| it.source.name.is_none() || it.source.unknown.name);
+        // One `name:` cannot suit several stacks with different names.
         match names.pop_first() {
             Some(name) if names.is_empty() && !is_guess => RealName::Known(name),
             _ => RealName::Unknown,
@@ -174,11 +178,13 @@ impl Rename<'_> {
         uses.iter().try_for_each(|it| self.add_target(it.tree, it.item))
     }
 
-    /// Gives a use the old name as its `target`. Fails with advice if that is not possible.
+    /// Keeps the file of a renamed secret or config at its path, by giving an `item` in a service's `secrets` or
+    /// `configs` the old name as its `target`. Fails with advice if the item cannot be edited.
     fn add_target(&mut self, tree: &ParsedStackFile, item: &Node) -> Result<(), String> {
         let old = &self.symbol.name;
         let edit = if item.as_text().is_some() {
-            // The long form replaces the edit of the name.
+            // The short form `- db` has no room for a target. The long form replaces it, and so the edit of the name
+            // too.
             let name = item.place.part(0, old.len());
             self.edits.remove(&(tree.path.clone(), name.start(), name.end()));
             Some(Patch::raw(
@@ -224,9 +230,11 @@ impl Rename<'_> {
     }
 }
 
-/// Returns the patch that adds `name:` to a declaration.
+/// Returns the patch that adds `name:` to the declaration of a network, volume, secret or config, or `None` if it
+/// cannot be edited safely.
 fn with_name(tree: &ParsedStackFile, entry: &Entry, name: &str) -> Option<Patch> {
     let node = &entry.node;
+    // In `data: *defaults`, other objects may share the anchor, so write `data: {<<: *defaults, name: …}`.
     if entry.key.via.is_none()
         && let Some(alias) = node.place.via
     {
@@ -237,6 +245,7 @@ fn with_name(tree: &ParsedStackFile, entry: &Entry, name: &str) -> Option<Patch>
     }
 
     site(tree, entry.key.span)?.insert(&["name"], YamlFragment::text(name)).or_else(|| {
+        // A bare `data:` has no mapping to insert into, so it gets one. It also lacks the space after the colon.
         let space = if node.span().range().is_empty() { " " } else { "" };
         matches!(node.value, Value::Null)
             .then(|| Patch::raw(node.span(), format!("{space}{{name: {}}}", to_yaml_scalar(name))))
