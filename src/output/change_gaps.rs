@@ -32,7 +32,8 @@ pub(super) struct ChangeGaps {
 }
 
 impl ChangeGaps {
-    /// Adds a finding. Its texts must be masked.
+    /// Records a finding that says that the effect of a change is not known. Secrets in its texts must already be
+    /// masked.
     pub(super) fn add(
         &mut self,
         cause: &ChangeGap,
@@ -41,10 +42,12 @@ impl ChangeGaps {
         help: Option<&str>,
     ) {
         if let ChangeGap::ChangedFiles(files) = cause {
+            // Keep the files instead of the message, so that those with the same reason can share a sentence.
             for file in files {
                 self.files.entry(file.path.clone()).or_insert_with(|| file.reason.clone());
             }
         } else if RuleTopic::of(rule) == RuleTopic::LostData {
+            // Data that might be left behind is counted separately in the verdict, and keeps its help.
             let sentences: Vec<_> = [message].into_iter().chain(help).map(sentence).collect();
             self.data_risks.insert(sentences.join(" "));
         } else {

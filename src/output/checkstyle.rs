@@ -13,6 +13,7 @@ use crate::output::check::ListedFinding;
 use crate::output::xml::{self, fit};
 use crate::review::location::place;
 
+/// Writes the findings as Checkstyle XML, with a `<file>` element for each file that has any.
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     let mut by_file: IndexMap<_, Vec<_>> = IndexMap::new();
     for finding in report.findings() {
@@ -23,9 +24,11 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
     let mut writer = Writer::new_with_indent(&mut *out, ' ', 2);
     xml::declaration(&mut writer)?;
 
+    // This is the version of Checkstyle's format, and not ours.
     let root = writer.create_element("checkstyle").with_attribute(("version", "4.3"));
     root.write_inner_content(|writer| {
         for (name, findings) in by_file {
+            // `fit` replaces the characters that XML does not allow.
             let file = writer.create_element("file").with_attribute(("name", &*fit(&name)));
             file.write_inner_content(|writer| {
                 findings.into_iter().try_for_each(|finding| write_error_element(writer, finding))

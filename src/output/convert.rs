@@ -66,6 +66,8 @@ struct JsonNote<'a> {
 }
 
 impl ConversionReport<'_> {
+    /// Writes the report of `convert` as JSON. The translations, which are automatic changes that keep the meaning, are
+    /// listed apart from the findings that need the user's attention.
     pub(crate) fn write_json(&self, out: &mut dyn WriteColor) -> io::Result<()> {
         let notes = self.conversion.notes.iter();
         let (translations, findings): (Vec<_>, Vec<_>) =
@@ -84,6 +86,8 @@ impl ConversionReport<'_> {
         writeln!(out)
     }
 
+    /// Converts a note about a difference between the Compose project and the stack file to its JSON form. The kind of
+    /// the note takes the place of a rule.
     fn finding<'a>(&'a self, note: &'a ConversionNote) -> JsonNote<'a> {
         let (rule, severity) = match note.kind {
             ConversionNoteKind::Decision => ("decision", Severity::Warning),
@@ -111,6 +115,7 @@ impl ConversionReport<'_> {
         width: usize,
         is_verbose: bool,
     ) -> io::Result<()> {
+        // Long lines of prose are hard to read, even in a wide terminal.
         let width = width.min(100);
 
         self.write_stack_file(out, is_verbose)?;
@@ -201,7 +206,10 @@ impl ConversionReport<'_> {
         Ok(())
     }
 
+    /// Writes a table with a row for each note: its location, the service or other object that it is in, and the item
+    /// that it is about, such as a port.
     fn write_places(&self, out: &mut dyn WriteColor, notes: &[&ConversionNote]) -> io::Result<()> {
+        // In a path such as `services.web.ports`, the second key names the object.
         let owner = |note: &ConversionNote| {
             escape_control_chars(note.path.get(1).map_or("", String::as_str)).into_owned()
         };
@@ -209,9 +217,10 @@ impl ConversionReport<'_> {
             .iter()
             .map(|it| (self.place(it), owner(it), escape_control_chars(&it.item)))
             .collect();
-        let places =
+        // Pad each column to its longest cell, but to no more than 100 characters.
+        let place_width =
             rows.iter().map(|(place, ..)| place.chars().count()).max().unwrap_or_default().min(100);
-        let owners = rows
+        let owner_width = rows
             .iter()
             .map(|(_, owner, _)| owner.chars().count())
             .max()
@@ -219,7 +228,11 @@ impl ConversionReport<'_> {
             .min(100);
 
         for (place, owner, item) in rows {
-            writeln!(out, "{}", format!("  {place:places$}  {owner:owners$}  {item}").trim_end())?;
+            writeln!(
+                out,
+                "{}",
+                format!("  {place:place_width$}  {owner:owner_width$}  {item}").trim_end()
+            )?;
         }
         Ok(())
     }

@@ -320,12 +320,14 @@ fn write_refusals(watched: &WatchDetails, page: &mut TerminalPage) -> io::Result
     Ok(())
 }
 
+/// Explains the errors of the `failed` services of a watched deploy: what each means, why it happens, and what to do.
 fn write_diagnoses(
     failed: &[&Progress],
     watched: &WatchDetails,
     page: &mut TerminalPage,
 ) -> io::Result<()> {
-    // The reasons of the nodes replace the list of all possible causes.
+    // Skip the general explanation if the output has a better one: the reasons for which the nodes refuse a pending
+    // task, or the task's log if the explanation would only point to it.
     let unexplained = failed.iter().copied().filter(|progress| {
         let is_told_by_log = watched.shows_log_of(&progress.service) && points_to_log(progress);
         !watched.refusals.contains_key(&progress.service) && !is_told_by_log
@@ -338,11 +340,13 @@ fn write_diagnoses(
         let subject =
             if failed.len() > 1 { format!("{}: ", services.join(", ")) } else { String::new() };
         let rows = [("What", format!("{subject}{means}")), ("Why", why), ("Do", remedy)];
+        // `usize::MAX` sets no limit for the width of the labels.
         page.items(0, &rows.map(|(label, text)| (label.to_owned(), text)), usize::MAX)?;
     }
     Ok(())
 }
 
+/// Writes the last lines of the logs of failed tasks, or the reason why they could not be read.
 fn write_logs(watched: &WatchDetails, page: &mut TerminalPage) -> io::Result<()> {
     for TaskLog { task, lines, problem, .. } in &watched.logs {
         page.blank()?;

@@ -114,7 +114,7 @@ impl<'a> Listing<'a> {
         })
     }
 
-    /// Writes each block with its excerpt, followed by an empty line.
+    /// Writes each finding for a terminal, with an excerpt of its file, followed by an empty line.
     pub(super) fn write(
         &self,
         report: &CheckReport,
@@ -122,6 +122,7 @@ impl<'a> Listing<'a> {
         out: &mut dyn WriteColor,
     ) -> io::Result<()> {
         for (block, finding) in &self.blocks {
+            // A service that was removed from the file has no line to quote.
             if finding.is_line_deleted() {
                 block.write(width, out)?;
             } else {
@@ -132,6 +133,7 @@ impl<'a> Listing<'a> {
             writeln!(out)?;
         }
 
+        // After errors in the inventory of nodes, show a valid one, once for all of them.
         let invalid = (RuleTopic::InvalidInventory, Severity::Error);
         if self.blocks.iter().any(|(_, it)| (RuleTopic::of(it.rule), it.severity) == invalid) {
             let example = invalid_inventory::EXAMPLE.join("\n  ");

@@ -13,11 +13,14 @@ use crate::output::links::WebLinks;
 use crate::output::markdown::{MarkdownComment, fenced_code_block, folded, message_to_markdown};
 use crate::output::summary::{CheckSummary, finding_counts};
 
-/// Writes the comment. The excerpts and the milder findings are collapsed.
+/// Writes the report of `check` as a pull request comment. The excerpts, and the findings below the severity that the
+/// report prints, are collapsed.
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     let listing = Listing::of(report);
     let CheckSummary { status, verdict, sentences, advice } =
         CheckSummary::of(report, &listing.reported_variables);
+    // A comment has a size limit, but the verdict and the closing paragraphs must always appear. `close` adds text
+    // regardless of the limit, and `end_with` reserves room at the end.
     let mut comment = MarkdownComment::default();
     comment.close(&format!("### {} {}\n", status.emoji(), message_to_markdown(&verdict)));
 

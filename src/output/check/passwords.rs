@@ -57,19 +57,22 @@ impl<'a> ListedPassword<'a> {
     }
 }
 
-/// Returns the block for `all` passwords of one kind, and the finding that it quotes. Returns `None` if there are none.
+/// Combines `all` findings about plain-text passwords of one kind into one block of the report. It quotes one of them,
+/// and lists the places of the others under `also:`. Returns the block and the quoted finding, or `None` if `all` is
+/// empty.
 pub(super) fn shared_block<'a>(
     mut all: Vec<ListedPassword<'a>>,
     report: &CheckReport,
 ) -> Option<(FindingBlock, ListedFinding<'a>)> {
-    // A real token must not end up among the places that are only counted.
+    // Put the most urgent first, so that a real token does not end up among the places that are only counted.
     all.sort_by_key(|it| it.facts.strength);
+    // Move the best one to quote to the front, and keep the order of the others.
     let best = (0..all.len()).min_by_key(|index| all[*index].rank_for_quoting())?;
     all[..=best].rotate_right(1);
     let quoted = all[0];
 
     let mut block = quoted.finding.block(report);
-    // These only say who can read a password.
+    // The ordinary notes only say who can read a password, so leave them out.
     block.notes.clear();
     block.keep_one_note_and_help();
     let others = other_places(&all);
@@ -77,16 +80,19 @@ pub(super) fn shared_block<'a>(
         return Some((block, quoted.finding));
     }
 
+    // The message for this kind is about a variable, so it can count the other variables.
     if quoted.facts.kind == PasswordKind::WholeValue {
         let verb = if others.len() == 1 { "does" } else { "do" };
         let more = format_count(others.len(), "more variable");
         block.message = format!("{}, and so {verb} {more}", block.message);
     }
 
+    // If not all places fit, the last line is needed to count the rest.
     let named = if others.len() > MAX_OTHER_LINES { MAX_OTHER_LINES - 1 } else { others.len() };
     block.others = others[..named].iter().map(|it| it.as_other_place()).collect();
     block.omitted_others = others.len() - named;
 
+    // Only the passwords at the places that the block names contribute notes.
     all.retain(|it| {
         it.is_at_place_of(quoted) || others[..named].iter().any(|other| it.is_at_place_of(*other))
     });
@@ -104,12 +110,14 @@ fn other_places<'a>(all: &[ListedPassword<'a>]) -> Vec<ListedPassword<'a>> {
     places.skip(1).copied().collect()
 }
 
-/// Gives the `block` the essential notes of `all` passwords that it lists. One that only some have says which, and follows
-/// the common ones.
+/// Completes the essential notes of a `block` that lists `all` these passwords. It already has those of the quoted one.
+///
+/// A note that applies to only some passwords gets a prefix that names them, and follows the notes that all share.
 fn merge_notes(block: &mut FindingBlock, all: &[ListedPassword]) {
     let mut owners_by_note: IndexMap<String, Vec<ListedPassword>> = IndexMap::new();
     for password in all {
         let finding = password.finding.masked();
+        // The block shows only the first option of a help, so it needs no warnings about the other options.
         let unneeded = finding.typed_help().caveats_of_alternatives();
         for text in finding.essential_notes().filter(|it| !unneeded.contains(&it.as_ref())) {
             owners_by_note.entry(text.into_owned()).or_default().push(*password);
@@ -131,7 +139,7 @@ fn name_scripts(block: &mut FindingBlock, others: &[ListedPassword]) {
     }
 }
 
-/// Names `some` of `all` passwords by their variables. Those with the name of another one get their line too.
+/// Names `some` of `all` passwords in a block, for a note that applies only to them. A long list ends with a count.
 fn name_some(some: &[ListedPassword], all: &[ListedPassword]) -> String {
     let count = |passwords: &[ListedPassword], name: &String| {
         passwords.iter().filter(|it| it.facts.name.as_ref() == Some(name)).count()
@@ -139,6 +147,7 @@ fn name_some(some: &[ListedPassword], all: &[ListedPassword]) -> String {
     let label = |password: &ListedPassword| {
         let FindingLocation { path, line, .. } = password.location();
         match &password.facts.name {
+            // The variable's name is enough, unless a password outside of `some` has it too.
             Some(name) if count(some, name) == count(all, name) => {
                 format!("`{}`", password.masked(name))
             }
@@ -147,6 +156,7 @@ fn name_some(some: &[ListedPassword], all: &[ListedPassword]) -> String {
         }
     };
 
+    // Several passwords can have the same label, so collect until there are enough different ones.
     let mut labels = IndexSet::new();
     let mut rest = some.iter();
     while labels.len() < NAMED

@@ -417,10 +417,12 @@ impl<'a> StepBuilder<'_, 'a> {
         }
     }
 
+    /// Converts the change of one service, network, secret or config to its JSON form, with secrets masked.
     fn change(&self, change: &'a diff::Change) -> JsonChange<'a> {
         let message = change.message().as_ref().map(|it| self.mask.redact(it));
         let advice = advice::advice(self.comparison, &self.object_names, change, self.mask);
 
+        // JSON has all remarks and the advice as `notes`. The reports for people use the shorter `told` instead.
         let mut notes = self.notes(change, change.remarks.iter());
         notes.extend(advice.iter().map(ToString::to_string));
 
@@ -458,14 +460,17 @@ impl<'a> StepBuilder<'_, 'a> {
         self.notes(change, remarks)
     }
 
-    /// Returns the masked sentences for some remarks of a change, and those about its image and its init scripts.
+    /// Turns some `remarks` of a change into sentences, with secrets masked. For a service, adds those about its image
+    /// and its init scripts.
     fn notes(
         &self,
         change: &diff::Change,
         remarks: impl Iterator<Item = &'a diff::Remark>,
     ) -> Vec<String> {
         let mut remarks: Vec<_> = remarks.collect();
+        // Remarks about the course of the update come last.
         remarks.sort_by_key(|it| it.is_about_update());
+        // Some remarks have other words if a script deploys the services in a safe order (`is_in_steps`).
         let sentences = remarks
             .into_iter()
             .filter_map(|it| words::note(it, self.comparison.diff.specs.facts.is_in_steps));

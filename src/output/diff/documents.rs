@@ -196,13 +196,15 @@ impl ComparedChange {
         StatusFindingJson::all(self.loose.iter().flat_map(|(_, it)| &it.finding))
     }
 
-    /// Adds the findings about the command that deploys the only stack to its `document`.
+    /// Adds the *loose* findings, which belong to no stack, to the JSON `document` of the only stack. An example is a
+    /// mistake in the script that deploys it.
     fn add_loose_findings(&self, document: &mut Value) -> io::Result<()> {
         let loose = self.loose_findings();
         if loose.is_empty() {
             return Ok(());
         }
 
+        // The summary only covers the stack, and these findings can make its verdict worse.
         let verdict = &self.verdict_of_deploys;
         document["summary"]["verdict"] = verdict_word(verdict.status().into()).into();
         if verdict.fails() {
@@ -217,12 +219,16 @@ impl ComparedChange {
 }
 
 impl<'a> Entry<'a> {
+    /// Builds the entry of one stack in the JSON document for several stacks.
     fn of(stack: &'a ComparedStack) -> Self {
+        // These services keep running although their stack was removed from the repository.
         let left = stack.left.iter().map(|name| OrphanedService {
             object: "service",
             name,
             outcome: "left",
         });
+        // If Docker refuses the files, there is no diff, and the findings say why. Otherwise, embed the stack's own
+        // document, which is already serialized and has its findings.
         let (diff, findings) = if stack.state == StackState::Refused {
             (Value::Null, StatusFindingJson::all(stack.problems.iter().flat_map(|it| &it.finding)))
         } else {

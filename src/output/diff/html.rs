@@ -38,7 +38,8 @@ const HEAD: &str = "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\
 pub(crate) struct PlanData(String);
 
 impl PlanData {
-    /// Returns `None` if the nodes are not known.
+    /// Builds the JSON from which the page's script draws the nodes and the timeline of one stack's deploy. Returns
+    /// `None` if the nodes are not known, so that there is no plan.
     pub(super) fn of(
         reviewed: &ReviewedComparison,
         stack: &ComparedStack,
@@ -254,9 +255,11 @@ fn section(section: &Section, fails: bool, page: &mut String) -> fmt::Result {
         .try_for_each(|it| writeln!(page, "<p class=\"soft remark\">{}</p>", shown(it)))
 }
 
+/// Writes the card for one row of the report: what the deploy does to an object, followed by its edits and notes.
 fn row(row: &ShownRow, deploy_fails: bool, page: &mut String) -> fmt::Result {
     let class = match row.symbol {
         _ if row.fails => "bad",
+        // If the deploy as a whole fails, a harmless change must not look like a success.
         StatusSymbol::Create | StatusSymbol::Update if deploy_fails => "soft",
         StatusSymbol::Create | StatusSymbol::Update => "good",
         _ => "doubtful",

@@ -156,6 +156,8 @@ impl CommitVerdict {
 }
 
 impl LastCommits {
+    /// Builds the result of `diff --last` from the `commits`, the newest first. `unchecked` counts the other commits
+    /// whose effect is not known, and `shortfall` says why there are fewer commits than were asked for.
     pub(crate) fn new(
         commits: Vec<CommitVerdict>,
         unchecked: usize,
@@ -182,11 +184,13 @@ impl LastCommits {
         let wrap = |text: &str, column, indent| {
             wrap_to(&escape_control_chars(text), column, indent, prose_width(width))
         };
+        // The subject follows the status symbol, and the hash with a space on each side.
+        let subject_column = SHORT_HASH + 3;
         for commit in &self.commits {
             commit.status.map_or(StatusSymbol::Unknown, StatusSymbol::from).write(out)?;
             Style::Dim.write(&format!(" {} ", commit.short_hash()), out)?;
             Style::Strong
-                .write_line(&wrap(&commit.subject, SHORT_HASH + 3, SHORT_HASH + 3), out)?;
+                .write_line(&wrap(&commit.subject, subject_column, subject_column), out)?;
             Style::Prose.write_line(&format!("    {}", wrap(&commit.summary, 4, 4)), out)?;
         }
 
@@ -277,12 +281,14 @@ fn describe_triggered(problem: &Problem) -> String {
     }
 }
 
-/// Describes each failure that the `commits` inherit from before the list, with the last commit that has it.
+/// Describes the errors that make deploys of the `commits` fail, but that are older than all of them. Each is named
+/// once, with the newest commit that has it. `commits` has the newest first.
 fn older_errors(commits: &[CommitVerdict]) -> Vec<String> {
     let mut errors = IndexMap::new();
     for (at, commit) in commits.iter().enumerate() {
         for problem in &commit.inherited_failures {
             let message = &problem.block.message;
+            // Skip an error that this commit or an older one in the list introduces, because that has a row of its own.
             let mut introduced = commits[at..].iter().flat_map(|it| &it.own_failures);
             if introduced.any(|it| it.cause_message() == problem.cause_message()) {
                 continue;

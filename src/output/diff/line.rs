@@ -44,7 +44,11 @@ impl ReviewedComparison<'_> {
         self.diff.changes().filter(|it| it.object == Object::Service).filter_map(entry).collect()
     }
 
-    /// Returns the words for one service. `shown` masks the secrets in a text.
+    /// Returns the text of the code lens above the service `key`: what the deploy does to it. Returns `None` if there
+    /// is nothing to say.
+    ///
+    /// `is_told` says whether the reader already knows that a service fails, as from a diagnostic. `shown` masks the
+    /// secrets in a text.
     fn service_verdict(
         &self,
         key: &str,
@@ -52,11 +56,14 @@ impl ReviewedComparison<'_> {
         is_told: &dyn Fn(&str) -> bool,
         shown: &dyn Fn(&str) -> String,
     ) -> Option<String> {
+        // This is a problem that the deploy causes for the service although it succeeds, such as an outage.
         let impact = self.problem_for(change).map(|it| shown(&it.block.message).replace('`', ""));
 
         let text = if self.diff.reach(Stage::Services) == Reach::Not {
+            // The deploy stops at a network, secret or config. Only the services that use it get a text.
             shown(&failure(failing_object(self.diff, key)?))
         } else if change.outcome == Outcome::None {
+            // An unchanged service can still suffer from the changes to others.
             return impact;
         } else if self.service_fails(change) && is_told(key) {
             return None;
@@ -111,18 +118,21 @@ fn failure(change: &Change) -> String {
     }
 }
 
-/// Describes a change that Docker accepts. A `downtime` takes the place of the duration.
+/// Describes a change to a service that Docker accepts, as in `will restart 3 tasks, takes about 51s: image changed`. A
+/// `downtime` takes the place of the duration. `shown` masks the secrets in a text.
 fn line(
     change: &Change,
     plan: Option<&Plan>,
     downtime: Option<String>,
     shown: &dyn Fn(&str) -> String,
 ) -> String {
+    // If the outcome depends on variables that only the deploy knows, name those instead.
     if change.outcome == Outcome::Unknown
         && let Some(summary) = words::dependency(change)
     {
         return summary;
     }
+    // Tasks that no node can run matter more than the details of the update.
     if let Some(summary) = plan.and_then(|it| pending(it, change)) {
         return summary;
     }
@@ -156,6 +166,7 @@ fn place(plan: &Plan, change: &Change) -> Option<usize> {
     plan.place_of(&change.name)
 }
 
+/// Says in a few words what a deploy does to the tasks of a service, such as `will restart 3 tasks`.
 fn what(change: &Change) -> String {
     let tasks = change.tasks.map(|it| format_count(it, "task"));
     match change.outcome {
@@ -163,10 +174,12 @@ fn what(change: &Change) -> String {
         Outcome::Scale => scaled(change).unwrap_or_else(|| "no restart".to_owned()),
         Outcome::Unknown if words::may_restart(change) => "might restart tasks".to_owned(),
         Outcome::Ignored | Outcome::InPlace | Outcome::Unknown => "no restart".to_owned(),
+        // The number of tasks of a global service depends on the nodes, and so can be unknown.
         Outcome::Create => match tasks {
             Some(it) => format!("new, will start {it}"),
             None => "new, will start 1 task on each node".to_owned(),
         },
+        // Every deploy runs a job again.
         Outcome::Restart if change.remarks.contains(&Remark::RunsAgain) => {
             "will run again".to_owned()
         }
@@ -222,6 +235,7 @@ fn why(change: &Change) -> Option<String> {
         return Some(format!("{one} changed"));
     }
 
+    // Several fields are named only by the keys that they are under, such as `environment`.
     let mut short: Vec<&str> = names.iter().map(|it| top_key(it)).collect();
     short.dedup();
     (!short.is_empty()).then(|| format!("{} changed", join_abbreviated(&short)))

@@ -11,10 +11,12 @@ use crate::output::{escape_control_chars, gaps};
 use crate::review::text::{MAX_PROSE_WIDTH, wrap_to};
 
 impl DiffReport<'_> {
-    /// Returns the comment. Its locations lead to the `links`.
+    /// Renders the report as a pull request comment, in which locations link to the files at `links`.
     pub(super) fn markdown(&self, links: WebLinks) -> MarkdownComment {
         let mut comment = MarkdownComment::default();
         let status = StatusSymbol::from(self.verdict.status()).emoji();
+        // A comment has a size limit, but the verdict and the closing paragraphs must always appear. `close` adds text
+        // regardless of the limit, and `end_with` reserves room at the end.
         comment.close(&format!("### {status} {}\n", message_to_markdown(&self.verdict_text)));
         comment.end_with(paragraphs(&self.closing) + &gaps::markdown_list(&self.all_gaps));
         comment.add(&paragraphs(&self.base_notes));
@@ -62,8 +64,10 @@ fn add_section(section: &Section, comment: &mut MarkdownComment) -> bool {
     shown == lines.len()
 }
 
-/// Returns the lines of a row. The first character of a line decides its color, and `!` stands for a changed line.
+/// Formats a row of the report for a `diff` code block in Markdown: a heading, and its edits and notes indented below.
+/// The first character of a line decides its color there, and `!` stands for a changed line.
 fn row_lines(row: &ShownRow) -> Vec<String> {
+    // Each wrapped line repeats the mark, to keep its color.
     let wrapped = |mark: char, indent: usize, text: &str| {
         let text = wrap_to(&escape_control_chars(text), indent, 0, MAX_PROSE_WIDTH - indent);
         let lines = text.lines().enumerate().map(|(index, line)| {
@@ -74,6 +78,7 @@ fn row_lines(row: &ShownRow) -> Vec<String> {
     };
 
     let heading = escape_control_chars(&format!("{} {}", row.subject, row.predicate)).into_owned();
+    // The usual sign for a risk is `!`, which would look like a changed line here.
     let symbol = if row.symbol == StatusSymbol::Risk { "#" } else { row.symbol.sign() };
     let mut lines = vec![format!("{symbol} {}", wrap_to(&heading, 2, 2, MAX_PROSE_WIDTH))];
     for edit in &row.edits {

@@ -48,6 +48,8 @@ impl ComparedChange {
         let report = || DiffReport::new(self, verdict, options);
         match options.format {
             PlanFormat::Json => {
+                // A comparison with a whole swarm can fail although no stack shows why, so only its JSON has the
+                // reason.
                 self.write_json_with(verdict.reason().filter(|_| self.is_of_whole_swarm), out)
             }
             PlanFormat::Human => report().write_text(options.view, out),

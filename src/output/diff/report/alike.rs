@@ -18,33 +18,40 @@ pub(super) struct AlikeStacks<'a> {
     pub rows: Vec<Row>,
 }
 
-/// Groups the stacks whose rows differ only in what they affect, or in the stack's prefix of a name.
-/// Only what the `view` prints counts.
+/// Groups the stacks that have the same changes, such as `north` and `south` after an edit of a shared file, so that
+/// the report prints their rows once.
+///
+/// The rows may differ in the routes and callers that they affect, and in the stack's prefix of a name such as
+/// `north_db`.
 pub(super) fn group<'a>(
     stacks: impl Iterator<Item = &'a ComparedStack>,
     view: View,
 ) -> Vec<AlikeStacks<'a>> {
     let single = stacks.map(|stack| {
         let mut rows = stack.rows.clone();
+        // Differences that are not printed don't count, so shorten the rows unless the user asks for every detail.
         if !view.shows_all() {
             rows.iter_mut().flat_map(|it| &mut it.edits).for_each(EditLine::keep_short_form);
             routine::fold(&mut rows);
         }
         AlikeStacks { stacks: vec![stack], rows: merged(&rows) }
     });
-    // Equal rows are joined first: if both stacks call `north_db`, that is not the name of each one's own service.
+    // Join equal rows first: if both stacks call `north_db`, its prefix does not stand for each stack's own name.
     let equal = join_by(single, |it| it.rows.clone());
     join_by(equal, AlikeStacks::rows_for_any_name)
 }
 
-/// Joins the groups that have the same `common_rows`. A group that stays alone keeps its own rows.
+/// Merges the groups of stacks for which `common_rows` returns the same rows, which the merged group then shows. A
+/// group that stays alone keeps its own rows.
 fn join_by<'a>(
     groups: impl IntoIterator<Item = AlikeStacks<'a>>,
     common_rows: impl Fn(&AlikeStacks<'a>) -> Vec<Row>,
 ) -> Vec<AlikeStacks<'a>> {
     let mut by_rows: IndexMap<_, Vec<_>> = IndexMap::new();
     for group in groups {
+        // The `affected` routes and callers may differ, and are combined below.
         let rows = common_rows(&group).into_iter().map(|it| Row { affected: Vec::new(), ..it });
+        // Stacks that no known command deploys are not merged with those that are deployed.
         let key = (rows.collect::<Vec<_>>(), group.stacks[0].is_hypothetical());
         by_rows.entry(key).or_default().push(group);
     }
@@ -62,16 +69,19 @@ fn join_by<'a>(
 }
 
 impl AlikeStacks<'_> {
-    /// Returns the rows without the name of their stack, unless stacks of several names already share them.
+    /// Returns the rows with the stack's prefix taken out of their values, so that `http://north_db` and
+    /// `http://south_db` both become `http://<stack>_db` and compare equal.
     fn rows_for_any_name(&self) -> Vec<Row> {
         let mut rows = self.rows.clone();
         let name = &self.stacks[0].about.name;
+        // If stacks of several names already share the rows, a prefix in them is not that of each stack.
         if self.stacks.iter().any(|it| it.about.name != *name) {
             return rows;
         }
 
         let prefix = format!("{name}_");
         for edit in rows.iter_mut().flat_map(|it| &mut it.edits) {
+            // An added or removed value that is just a prefixed name, such as `north_inner`, is described in words.
             let is_one_value = edit.mark != Mark::Changed;
             edit.rewrite_value(|value| match value.strip_prefix(&prefix) {
                 Some(key) if is_one_value && key.chars().all(is_name_character) => {

@@ -8,12 +8,14 @@ use crate::review::comparison::ReviewedComparison;
 use crate::review::text::join_abbreviated;
 
 impl ReviewedComparison<'_> {
-    /// Returns a clause such as "port 8080 {will} close", if the clients of a service lose a published port.
+    /// Returns a clause such as "port 8080 {will} close", if the clients of a service lose a published port. The report
+    /// later replaces `{will}` with "will" or "would".
     pub(super) fn closed_ports(&self, change: &Change) -> Option<String> {
+        // Ports only close if Docker applies the change to a service that is already running.
         let is_applied = change.object == Object::Service
             && !matches!(change.outcome, Outcome::None | Outcome::Ignored | Outcome::Fails);
         let old = &self.diff.running.service(&change.name).filter(|_| is_applied)?.spec;
-        // A port that only the deploy knows might be the old one.
+        // A port that depends on a variable of the deploy, as in `${PORT}:80`, might be the old one.
         if change
             .fields
             .iter()
@@ -30,6 +32,7 @@ impl ReviewedComparison<'_> {
             self.spec(change).into_iter().flat_map(published).filter(|it| !publishes(old, it));
 
         let numbers: Vec<_> = closed.iter().map(|it| number(it)).collect();
+        // After an edit from `8080:80` to `9090:80`, clients can use the new port, because it has the same target.
         let successor = |port: &PortConfig| {
             added
                 .into_iter()

@@ -13,7 +13,7 @@ use crate::review::needs;
 /// Returns the sentence about the external objects and variables that the deploys did not need before.
 pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
     let all: Gaps = stacks.iter().map(|it| &it.needs).collect();
-    // Stacks share their networks, so one that another stack has already used exists.
+    // An external network must already exist if a stack that is not new has needed it before this change.
     let is_in_use = |kind, gap: &Gap| {
         let has = |gaps: &Gaps| gaps.each().any(|(own, it)| own == kind && it.name == gap.name);
         kind == GapKind::ExternalNetworks
@@ -21,6 +21,7 @@ pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
                 .iter()
                 .any(|it| has(&it.all_gaps) && !has(&it.needs) && it.state != StackState::New)
     };
+    // A variable in the name of an object, as in `${ENV}_proxy`, is not listed a second time.
     let is_in_object_name = |variable: &str| {
         let used = format!("${{{variable}}}");
         all.each().any(|(kind, it)| kind != GapKind::Variables && it.name.contains(&used))
@@ -35,8 +36,8 @@ pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
     needs::sentence(&needs)
 }
 
-/// Collects the `problems` whose effect is not known, except those whose reason a row of the `stacks` already gives.
-/// `gaps` are those of the whole change.
+/// Collects the *doubts* for the end of the report: the changes whose effect is not known. They come from the
+/// `problems`, and from the skipped files among the `gaps`, which are all that was not checked in the whole change.
 pub(super) fn doubts<'a>(
     problems: impl Iterator<Item = &'a Problem>,
     stacks: &[ComparedStack],
@@ -48,13 +49,16 @@ pub(super) fn doubts<'a>(
     let mut doubts = ChangeGaps::default();
     for Problem { finding, block, .. } in problems {
         let cause = finding.as_ref().map_or(&ChangeGap::Other, |it| it.change_gap());
-        if !(has_doubtful_row && matches!(cause, ChangeGap::ShownInRows)) {
+        // A row with the sign `?` already shows such an edit, and says that its effect is not known.
+        let is_shown_by_row = has_doubtful_row && matches!(cause, ChangeGap::ShownInRows);
+        if !is_shown_by_row {
             let help = block.help.first().and_then(Help::first_in_one_line);
             doubts.add(cause, block.rule, &block.message, help.as_deref());
         }
     }
 
     doubts.add_skipped_files(gaps);
+    // Don't call a stack file unchecked if the report has rows with its changes.
     doubts.remove_files(|path| {
         stacks.iter().any(|it| it.about.files.contains(path) && !it.rows.is_empty())
     });

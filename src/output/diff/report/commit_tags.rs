@@ -13,9 +13,11 @@ const HASH_LENGTHS: [usize; 2] = [40, 64];
 /// What surrounds a whole tag in a text such as `shop/web:OLD → NEW` or `shop/web:${TAG:-HASH}`.
 const SEPARATORS: [char; 4] = [' ', ':', '@', '}'];
 
-/// Shortens such tags in the `edits` of one row, except those that would then look alike.
+/// Shortens image tags that are whole commit hashes to their first digits, in the `edits` of one row of the report.
 pub(super) fn shorten(edits: &mut [EditLine]) {
     let is_image = |line: &EditLine| line.key == "image";
+    // Collect the words of all images. A hash stays whole if another word starts with the same digits, because the two
+    // would look alike. `without_dash` handles a hash that is the default in `${TAG:-HASH}`.
     let values = edits.iter().filter(|it| is_image(it)).filter_map(|it| it.value.as_deref());
     let words = values.flat_map(|it| it.split(SEPARATORS)).map(without_dash);
     let words: BTreeSet<_> = words.map(str::to_owned).collect();

@@ -15,8 +15,10 @@ use crate::review::text::{join_abbreviated, join_abbreviated_with_or};
 /// The most variables that "no changes" names.
 const MAX_VARIABLES: usize = 3;
 
-/// Says what the deploys of some stacks do. Returns `None` if they affect no service, and no stack is removed.
+/// Returns the part of the verdict that says what the deploys of some stacks do, such as "2 services will restart".
+/// Returns `None` if they affect no service, and no stack is removed.
 pub(super) fn of_deployed(stacks: &[&ComparedStack]) -> Option<String> {
+    // The rows of a stack that Docker rejects can still say what would happen without that error.
     let (rejected, accepted): (Vec<&ComparedStack>, Vec<_>) =
         stacks.iter().partition(|it| has_conditional_rows(it));
     let removed = stacks.iter().filter(|it| it.state == StackState::Gone).count();
@@ -47,8 +49,11 @@ fn has_conditional_rows(stack: &ComparedStack) -> bool {
     stack.is_rejected() && stack.service_effects().any(EffectKind::is_prediction)
 }
 
-/// Says what a deploy of some files would do, as in "1 service would restart if you deploy extra.yml". The files of one
-/// directory are often alternatives, so each name of a service counts once there, with its worst effect.
+/// Says what would happen with stack files that no known command deploys, as in "1 service would restart if you deploy
+/// extra.yml". Returns `None` if none of them has changes.
+///
+/// The files of one directory are often alternatives, so each name of a service counts once there, with its worst
+/// effect.
 pub(super) fn of_undeployed(files: &[&ComparedStack]) -> Option<String> {
     let edited: Vec<_> = files.iter().filter(|it| !it.rows.is_empty()).collect();
     let names = match edited[..] {
@@ -65,6 +70,7 @@ pub(super) fn of_undeployed(files: &[&ComparedStack]) -> Option<String> {
         let directory = file.about.files.first().and_then(|it| Path::new(it).parent());
         for row in file.rows.iter().filter(|it| it.kind == ObjectKind::Service) {
             let effect = worst.entry((directory, &row.names)).or_insert(row.effect.kind);
+            // The worst effects sort first.
             *effect = row.effect.kind.min(*effect);
         }
     }
@@ -75,6 +81,7 @@ pub(super) fn of_undeployed(files: &[&ComparedStack]) -> Option<String> {
         Some(counts) if effects.iter().any(|it| it.is_prediction()) => {
             format!("{counts} if you deploy {names}")
         }
+        // These effects only say how the files differ, as in "1 service has changed", and not what a deploy does.
         Some(counts) => format!("{counts} in {names}"),
     })
 }
@@ -94,6 +101,8 @@ pub(super) fn without_effect(stacks: &[&ComparedStack]) -> String {
     }
 }
 
+/// Returns the verdict "no changes", with what could make it wrong: variables that are assumed to have the same values
+/// as before, and images that may be rebuilt.
 fn no_changes(stacks: &[&ComparedStack]) -> String {
     let names: IndexSet<_> = stacks.iter().flat_map(|it| &it.assumed_variables).collect();
     let names = Vec::from_iter(names);
@@ -102,6 +111,7 @@ fn no_changes(stacks: &[&ComparedStack]) -> String {
         1..=MAX_VARIABLES => Some(format!("{} has changed", join_abbreviated_with_or(&names))),
         many => Some(format!("one of {many} variables has changed")),
     };
+    // With `--was`, the user can give the old value of a variable.
     let option = if stacks.iter().any(|it| it.can_give_old_values) { " (see --was)" } else { "" };
     let variables = variables.map(|it| it + option);
     let images = unedited::rebuilt_services(stacks.iter().copied()).map(|(services, count)| {
@@ -167,6 +177,7 @@ fn disruptions(effects: &[EffectKind], restarts: usize) -> String {
     let counted: Vec<_> = counted.into_iter().filter(|(number, _)| *number > 0).collect();
     match counted[..] {
         [] => String::new(),
+        // If all restarts have the same effect, their number is not repeated.
         [(all, text)] if all == restarts => format!(" {text}"),
         _ => {
             let parts: Vec<_> =

@@ -160,8 +160,9 @@ impl<'a> EditWriter<'a> {
         lines
     }
 
-    /// Whether a field is about a network that the service lists as before, but whose top-level declaration is edited.
-    /// An edit of the service's other networks does not explain it.
+    /// Whether a changed `field` of a service is explained by an edit of a network's top-level declaration, such as a
+    /// new `name:`, and not by an edit of the service's own `networks`. `old` and `new` are the service as it is
+    /// written in each version.
     fn follows_network_declaration(
         self,
         field: &FieldChangeJson,
@@ -177,6 +178,8 @@ impl<'a> EditWriter<'a> {
         unedited.any(|key| {
             let (before, after) = self.old_and_new_entry("networks", key);
             let mut declared_texts = before.into_iter().chain(after).flat_map(Setting::texts);
+            // The field has the network's name in the swarm. That is its key if it is external, its key after the
+            // stack's prefix, or a `name:` in the declaration.
             let has_name = name == key
                 || name.ends_with(&format!("_{key}"))
                 || declared_texts.any(|it| it == name);
@@ -302,9 +305,11 @@ impl<'a> EditWriter<'a> {
     }
 }
 
-/// Returns the sentences about the fields whose effect would surprise the reader.
+/// Returns the sentences about the changed fields whose effect would surprise the reader, each once. `shown` is the
+/// form of `change` for display, which has the text of each field's note.
 pub(super) fn notes(change: &Change, shown: &JsonChange) -> Vec<String> {
-    let is_in_effect = |note: FieldNote| {
+    // The heading of the row already has these effects, as in "has changed, but Docker will ignore that".
+    let is_shown_by_row = |note: FieldNote| {
         matches!(
             note,
             FieldNote::ContainerLabel
@@ -315,7 +320,7 @@ pub(super) fn notes(change: &Change, shown: &JsonChange) -> Vec<String> {
         )
     };
     let fields = change.fields.iter().zip(&shown.fields);
-    let explained = fields.filter(|(field, _)| field.note.is_some_and(|it| !is_in_effect(it)));
+    let explained = fields.filter(|(field, _)| field.note.is_some_and(|it| !is_shown_by_row(it)));
     let notes: indexmap::IndexSet<_> = explained.filter_map(|(_, it)| it.note.clone()).collect();
     notes.into_iter().collect()
 }
