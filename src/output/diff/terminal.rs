@@ -89,12 +89,16 @@ impl<'a> Printer<'a> {
         section.omitted.iter().try_for_each(|it| self.indented(it, ROW, Style::Dim))
     }
 
+    /// Writes a row such as `↻ web will restart`, followed by its edits and notes. The effect is colored if it is a
+    /// failure.
     fn row(&mut self, row: &ShownRow) -> io::Result<()> {
         write!(self.out, "{:ROW$}", "")?;
         let color = Style::Sign(if row.fails { StatusSymbol::Fails } else { row.symbol });
         color.write(row.symbol.sign(), self.out)?;
         write!(self.out, " ")?;
 
+        // The subject and the predicate are wrapped together, but styled differently. Wrapping the subject alone shows
+        // where it ends.
         let text = self.wrap(&format!("{} {}", row.subject, row.predicate), ROW_TEXT, ROW_TEXT);
         let subject = self.wrap(&row.subject, ROW_TEXT, ROW_TEXT);
         let predicate = text.strip_prefix(&subject).unwrap_or(&text);
@@ -105,6 +109,8 @@ impl<'a> Printer<'a> {
         row.notes.iter().try_for_each(|it| self.indented(it, EDIT, Style::Prose))
     }
 
+    /// Writes an edit such as `~ replicas: 2 → 3`. A remark such as `(from shop.env)` follows after two spaces, or on
+    /// the next line if it does not fit.
     fn edit(&mut self, edit: &EditLine) -> io::Result<()> {
         let text = with_break_after_name(edit, self.width.saturating_sub(EDIT_TEXT));
         let text = self.wrap(&format!("{} {text}", edit.mark.symbol()), EDIT, EDIT_TEXT);
@@ -113,6 +119,7 @@ impl<'a> Printer<'a> {
 
         let remark = edit.remark();
         let last = text.lines().next_back().unwrap_or_default().chars().count();
+        // Only the first line of the wrapped text lacks its indentation.
         let column = if text.contains('\n') { last } else { EDIT + last };
         if remark.is_empty() {
             writeln!(self.out)
@@ -127,7 +134,9 @@ impl<'a> Printer<'a> {
     /// Writes the `wrapped` text of an edit, with colors only for what it adds and removes.
     fn colored(&mut self, edit: &EditLine, wrapped: &str) -> io::Result<()> {
         let mut pieces = edit.pieces();
-        pieces[0].1.insert(0, edit.mark.symbol());
+        // The wrapped text starts with `+`, `-` or `~`, which the pieces lack.
+        let (_, first_piece) = &mut pieces[0];
+        first_piece.insert(0, edit.mark.symbol());
 
         // Wrapping only changes whitespace, so the other characters show where each piece ends.
         let mut rest = wrapped;
@@ -149,6 +158,8 @@ impl<'a> Printer<'a> {
         write!(self.out, "{rest}")
     }
 
+    /// Writes the optional sections of a stack: the chart of its updates, lists such as the steps of its deploy, and
+    /// the table of where its tasks will run. The table names the stack if it `is_one_of_several`.
     fn details(&mut self, stack: &ComparedStack, is_one_of_several: bool) -> io::Result<()> {
         let details = &stack.details;
         if let Some(chart) = &details.timeline {

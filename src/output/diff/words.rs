@@ -222,7 +222,8 @@ fn names_with(diff: &Diff, outcomes: &[Outcome], is_wanted: impl Fn(Stage) -> bo
     changes.filter(|it| outcomes.contains(&it.outcome)).map(|it| it.name.clone()).collect()
 }
 
-/// Returns sentences about what a deploy has changed, or might have changed, when it stops.
+/// Returns sentences about what a failing deploy has already changed, or might have changed, when it stops at `halt`.
+/// Docker works in stages, such as networks and then services, and does not undo the earlier ones.
 pub(super) fn changed_before(diff: &Diff, halt: Halt) -> Vec<String> {
     let mut lines = Vec::new();
     for (what, outcome) in
@@ -235,6 +236,7 @@ pub(super) fn changed_before(diff: &Diff, halt: Halt) -> Vec<String> {
     }
 
     let updates = [Outcome::Create, Outcome::InPlace, Outcome::Scale, Outcome::Restart];
+    // `halt.before` means that the deploy fails before it changes anything in that stage.
     let in_same_step = names_with(diff, &updates, |stage| stage == halt.stage && !halt.before);
     if !in_same_step.is_empty() {
         let names = join_abbreviated(&in_same_step);

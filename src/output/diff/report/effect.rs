@@ -437,9 +437,12 @@ impl ReviewedComparison<'_> {
         self.with_failure(change, effect)
     }
 
-    /// Returns the effect if a finding says that the new tasks will not get a node, or might not work. The simulation
-    /// assumes that they work, and does not run without nodes.
+    /// Returns the effect of a restart if a finding says that the new tasks might not work, or will not get a node.
+    /// Returns `None` if the simulated update should decide instead.
+    ///
+    /// The simulation assumes that new tasks work, and only runs if the nodes are known, so it can miss both problems.
     fn doubtful_update(&self, change: &Change) -> Option<Effect> {
+        // Take the first finding that affects the verdict, and that is about the tasks of this service.
         let findings = self.review.status_findings().iter().filter(|it| it.weight.is_notable());
         let mut findings =
             findings.filter(|it| it.stage.stops == FailureScope::Tasks && it.service == change.key);
@@ -453,9 +456,11 @@ impl ReviewedComparison<'_> {
             let risk = if finding.only_damages_data() { "damage its data" } else { "fail" };
             return Some(Effect::new(kind, format!("{{will}} restart, and might {risk}")));
         }
+        // With known nodes, the simulation already shows whether the tasks can be placed.
         if self.plan.is_some() {
             return None;
         }
+        // The update waits for a node. The service is down meanwhile if no old task is left.
         let goes_down = finding.fails_deploy && self.stops_all_tasks_first(change);
         Some(if goes_down { outage() } else { stalled_update(finding.fails_deploy) })
     }
@@ -557,6 +562,8 @@ fn pace(spec: &ServiceSpec, change: &Change) -> String {
     }
 }
 
+/// Returns the effect "might restart" for a change whose outcome is unknown, and says what it depends on: a variable
+/// with an unknown value, the nodes of the tasks, or an env file.
 fn possible_restart(change: &Change) -> Effect {
     if !change.depends_on.is_empty() {
         let names: Vec<_> =
@@ -568,6 +575,7 @@ fn possible_restart(change: &Change) -> Effect {
         return Effect::new(EffectKind::MightRestart, text);
     }
 
+    // The placement constraints have changed, and it is not known where the tasks run.
     let may_move = change.fields.iter().any(|it| it.note == Some(FieldNote::MovesUnknown))
         || change.remarks.contains(&Remark::GlobalTasksUnknown);
     let condition = if may_move {

@@ -323,7 +323,10 @@ impl Slot<'_> {
         EditLine { whole_value: self.line(mark, whole).value, ..self.line(mark, excerpt) }
     }
 
-    /// Describes a command whose words are replaced.
+    /// Returns the report's lines for an edited list of words, such as `command: [serve, --port=80]`.
+    ///
+    /// If the command is long, and only flags or single words have changed, each of those gets a line. Otherwise, the
+    /// command is shown as one replaced value.
     pub(super) fn command(self, old: &[&str], new: &[&str]) -> Vec<EditLine> {
         let [before, after] =
             [old, new].map(|it| format!("[{}]", it.join(", ").replace('\n', " ")));
@@ -336,9 +339,13 @@ impl Slot<'_> {
             replaces_word || removed.iter().chain(added).all(|it| is_whole_flag(it))
         });
 
-        if changes_only_flags && !is_short(&before, &after) && old != new {
+        // The words are masked, so they are equal if only a secret has changed. No word could show that edit.
+        let has_visible_edit = old != new;
+
+        if changes_only_flags && !is_short(&before, &after) && has_visible_edit {
             without_moves(self.items(old, new), old, self)
         } else if old.iter().chain(new).any(|it| it.trim().contains('\n')) {
+            // A word has several lines, as the script after `sh -c` does. Keep them, so that they can be compared.
             self.replaced(&old.join("\n"), &new.join("\n"))
         } else {
             self.replaced(&before, &after)

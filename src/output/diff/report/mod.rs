@@ -316,22 +316,29 @@ fn shown_problems<'a>(
     problems
 }
 
-/// Returns the problems that affect the verdict. A finding in a file that stacks share counts once.
+/// Returns the problems that the last line of the report counts, as in "2 errors". Each counts once, even if several
+/// stacks have it, as when they share a file.
 fn counted_findings<'a>(shown: &[(&str, &'a Problem)], policy: Policy) -> Vec<&'a Problem> {
     let mut seen = IndexSet::new();
     let mut counted = Vec::new();
     for &(_, problem) in shown {
         let Problem { weight, block, .. } = problem;
+        // It counts if it fails the command, or if it affects the verdict on a stack that the change touches.
         let counts = policy.rejects(*weight) || (weight.is_notable() && weight.is_of_change());
-        // Alternative files of one stack declare the same config, which was edited only once.
-        let is_about_content = RuleTopic::of(block.rule) == RuleTopic::ChangedContent;
-        let key = block
-            .conflict
-            .clone()
-            .or_else(|| is_about_content.then(|| block.message.clone()))
-            .unwrap_or_else(|| format!("{:?} {:?}", block.rule, block.locations));
+
+        let key = if let Some(conflict) = &block.conflict {
+            // All sides of a conflict between stacks, such as over a port, have this fingerprint.
+            conflict.clone()
+        } else if RuleTopic::of(block.rule) == RuleTopic::ChangedContent {
+            // Alternative files of one stack declare the same config, which was edited only once.
+            block.message.clone()
+        } else {
+            format!("{:?} {:?}", block.rule, block.locations)
+        };
+        // Problems that no rule reports may differ only in their messages.
         let message = if block.rule.is_none() { &block.message[..] } else { "" };
-        // All removed services have the same location.
+        // All removed services have the same location, so their names must tell them apart. The sides of a conflict
+        // have different names too, but are one problem.
         let subject = block.names.subject.as_ref().filter(|_| block.conflict.is_none());
         if counts && seen.insert((key, subject, message)) {
             counted.push(problem);
@@ -340,14 +347,17 @@ fn counted_findings<'a>(shown: &[(&str, &'a Problem)], policy: Policy) -> Vec<&'
     counted
 }
 
-/// Sorts the passwords among `problems` by strength, so that a real token is not one of those that a block only counts.
-/// Other problems keep their places.
+/// Sorts the findings about plain-text passwords by urgency. Other problems keep their places.
+///
+/// A report names only the first few such findings and counts the rest, so a real token must come before a weak
+/// password.
 fn with_urgent_passwords_first<'a>(
     mut problems: Vec<(&'a str, &'a Problem)>,
 ) -> Vec<(&'a str, &'a Problem)> {
     let strength = |problem: &Problem| Some(problem.finding.as_ref()?.password()?.strength);
     let mut passwords: Vec<_> =
         problems.iter().copied().filter(|(_, it)| strength(it).is_some()).collect();
+    // New findings come first, then the more severe ones. The strengths are ordered from a token to a placeholder.
     passwords
         .sort_by_key(|(_, it)| (it.block.is_existing, Reverse(it.block.severity), strength(it)));
 

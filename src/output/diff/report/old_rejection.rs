@@ -24,21 +24,25 @@ use crate::review::text::join_at_most;
 pub(crate) struct EffectsIfAccepted(BTreeMap<String, Effect>);
 
 impl EffectsIfAccepted {
-    /// Takes the effects from a comparison of the valid parts of both sides.
+    /// Works out what the deploy of a rejected stack would do to each service if Docker accepted it. `reviewed`
+    /// compares the parts of the old and the new files that are valid.
     pub(crate) fn of(reviewed: &ReviewedComparison) -> Self {
         let services = reviewed.diff.changes().filter(|it| it.object == Object::Service);
         let effects = services.filter_map(|change| {
-            // The outcome of a rejected service is `Fails`, but each of its fields still has its own.
+            // The outcome of a rejected service is `Fails`, but each of its changed fields still has its own. The
+            // greatest is the most significant, such as a restart.
             let of_fields = change.fields.iter().map(|it| it.outcome).max()?;
             let mut accepted = change.clone();
             if change.outcome == Outcome::Fails {
                 accepted.outcome = of_fields;
             }
+            // If Docker rejects a changed field itself, there is no effect to predict.
             let effect = (accepted.outcome != Outcome::Fails)
                 .then(|| reviewed.effect_if_accepted(&accepted));
             change.key.clone().zip(effect)
         });
 
+        // The deploy leaves these services running, although the file no longer has them.
         let orphans = reviewed.diff.left.iter().filter(|it| it.object == Object::Service);
         let orphans = orphans.map(|orphan| {
             let key = Namespace(reviewed.diff.name).strip(&orphan.name).to_owned();
@@ -59,18 +63,22 @@ impl ComparedStack {
         self.problems.iter().any(|it| it.is_old_rejection() && it.weight.blame() == Blame::Past)
     }
 
-    /// Gives the rows of a stack that [`Self::is_still_rejected`] their `effects`.
+    /// Rewords the rows of a stack that Docker rejects both before and after the change, so that they say what the
+    /// edits would do otherwise, such as "would restart". `effects` has that for each service whose valid keys were
+    /// edited.
     pub(super) fn look_past_rejection(&mut self, effects: &EffectsIfAccepted) {
         let not_restarted: Vec<_> =
             self.problems.iter().filter_map(Problem::missed_restart).collect();
 
         for row in &mut self.rows {
+            // These rows only say "has changed" or "is no longer in the stack file" so far.
             let is_edited_service = row.kind == ObjectKind::Service
                 && matches!(row.effect.kind, EffectKind::Changed | EffectKind::Dropped);
             match effects.0.get(&row.names[0]) {
                 Some(effect) if is_edited_service => row.effect = effect.clone(),
-                // Only rejected keys were edited. A guess at their effect must not contradict a finding.
+                // A finding says that this service will not restart, and a guess must not contradict it.
                 _ if not_restarted.iter().any(|it| row.is_of_service(it)) => {}
+                // Guess the effect from the edited keys, as when only keys that Docker rejects were edited.
                 _ => row.assume_accepted(),
             }
             row.effect.make_conditional();
@@ -99,18 +107,20 @@ impl Problem {
     }
 }
 
-/// Says how to declare what might complete the files of a stack that Docker still rejects, in the first of the `blocks`
-/// that is about that.
+/// Suggests `swarm-plan add` for each stack that Docker rejects both before and after the change. Its real deploy may
+/// add an override file or rewrite the files, and that command lets the user declare it.
 ///
-/// The help names the files of its stack, so it is added after grouping. Otherwise, no two stacks could share a block.
+/// The help goes into the first of the `blocks` whose error such a step could cure. It names the files of its stack, so
+/// it is added after grouping. Otherwise, no two stacks could share a block.
 pub(super) fn suggest_listing(blocks: &mut [FindingBlock], stacks: &[ComparedStack]) {
     /// The most stacks of one block that get a command.
     const MAX_COMMANDS: usize = 3;
 
     let mut commands_by_block: BTreeMap<usize, Vec<String>> = BTreeMap::new();
     for stack in stacks.iter().filter(|it| it.is_still_rejected()) {
-        // A block has the locations of its first stack only.
+        // Whether the block shows an error of this stack that another file or a rewriting step could cure.
         let might_be_completed = |block: &FindingBlock| {
+            // A block has the locations of its first stack only. For the others, only the rule can be compared.
             let is_first = block.stacks.first() == Some(&stack.label);
             let mut problems = stack.problems.iter().filter(|it| it.might_be_completed());
             block.stacks.contains(&stack.label)

@@ -44,17 +44,20 @@ impl Problem {
         Self { weight, finding: None, block }
     }
 
-    /// Adds the first explaining note if the finding is at a line of this existing service that no edit shows. The
-    /// reader of `TZ=UTC → Europe/Oslo` cannot tell why the image is a problem. An old rejection stays short.
+    /// Adds the finding's first background note, which `diff` normally omits, if the finding is in this existing
+    /// `service` but at a line that was not edited. `shown` has the locations of the edits.
+    ///
+    /// For example, a reader who only sees the edit `TZ=UTC → Europe/Oslo` cannot tell why the image is a problem.
     fn explain_if_unedited(&mut self, service: &Change, shown: &JsonChange) {
         let Some(finding) = &self.finding else { return };
+        let is_in_service = service.key.is_some() && finding.service == service.key;
+        // Docker rejected the stack for this before, whatever was edited, so the finding stays short.
         let is_old_rejection = self.block.is_existing && self.weight.effect() == Effect::Rejects;
         let is_at_edit = || {
             let mut places = shown.fields.iter().flat_map(|it| &it.place);
             places.any(|it| it.file == finding.path && it.line == finding.line)
         };
-        if service.key.is_some()
-            && finding.service == service.key
+        if is_in_service
             && !is_old_rejection
             && !is_at_edit()
             && let Some(note) = finding.notes().find(|it| it.role == NoteRole::Background)

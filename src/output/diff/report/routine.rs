@@ -29,8 +29,10 @@ pub(super) fn cause(variable: &str, fresh: FreshValue) -> String {
     }
 }
 
-/// Replaces the `rows` of one stack that only show such restarts with one that counts them.
+/// Replaces the rows of the services that restart on every deploy with one row, such as "5 services will restart on
+/// every deploy, because TAG is the commit". Their names would hide the services that the change is about.
 pub(super) fn fold(rows: &mut Vec<Row>) {
+    // A row with edits or notes has more to say, and stays.
     let is_routine =
         |row: &Row| row.routine.is_some() && row.edits.is_empty() && row.notes.is_empty();
     let is_restart = |row: &Row| row.effect.kind == EffectKind::Restarts;
@@ -41,11 +43,14 @@ pub(super) fn fold(rows: &mut Vec<Row>) {
 
     let folded: Vec<_> = rows.extract_if(.., |it| is_routine(it)).collect();
     let causes = folded.iter().flat_map(|it| &it.routine).map(|it| it.cause.as_str());
+    // Jobs "run again" instead of restarting, and get a clause of their own.
     let (restarts, jobs): (Vec<_>, Vec<_>) = folded.iter().partition(|it| is_restart(it));
+    // Some restarts, such as that of a database, are worth naming even so.
     let named = restarts.iter().filter(|row| row.routine.as_ref().is_some_and(|it| it.is_named));
     let named: Vec<_> = named.flat_map(|it| &it.names).collect();
     let jobs: Vec<_> = jobs.iter().flat_map(|it| &it.names).collect();
 
+    // This is "would" if the deploy is only hypothetical.
     let will = folded[0].effect.auxiliary();
     let reruns = if jobs.is_empty() {
         String::new()
@@ -64,16 +69,20 @@ pub(super) fn fold(rows: &mut Vec<Row>) {
     rows.push(Row::new(ObjectKind::Service, count, Effect::new(EffectKind::Restarts, text)));
 }
 
-/// Returns the sentence about such restarts in the stacks that have no rows. `of_stacks` has the variables that cause
-/// them in each stack.
+/// Returns the sentence that counts the services which restart on every deploy, for the stacks that have no rows in the
+/// report.
+///
+/// `of_stacks` has the variables that cause this in each stack, such as `TAG` in `image: app:${TAG}`. Their `fresh`
+/// says why the value is new each time: it is the commit, or the time.
 pub(super) fn in_other_stacks(of_stacks: &[Vec<&ReleaseVariable>]) -> Option<String> {
     let variables = || of_stacks.iter().flatten();
     let causes: Vec<_> = variables().filter_map(|it| Some(cause(&it.name, it.fresh?))).collect();
     let causes = distinct(causes.iter().map(String::as_str));
+    // The restart of a database or a job is worth naming, even if every deploy causes it.
     let named = variables().filter(|it| it.is_of_database_or_job).map(|it| &it.service);
     let named = including(&Vec::from_iter(named.collect::<IndexSet<_>>()));
 
-    // Each environment has a `web` of its own.
+    // Count by stack and name, because staging and production each have a `web` of their own.
     let services = of_stacks
         .iter()
         .enumerate()

@@ -116,7 +116,7 @@ pub(super) fn of_comparison(
     if !can_compare_specs {
         let rows = as_written(writer);
         // Such rows claim no effect. If Docker accepts the new files, they can say that services will be deployed.
-        return if review.fixes_rejection() { of_repair(rows) } else { rows };
+        return if review.fixes_rejection() { with_effects_of_repair(rows) } else { rows };
     }
 
     let builder = RowBuilder {
@@ -173,7 +173,10 @@ pub(super) fn of_comparison(
     rows
 }
 
-/// Returns the rows of a stack that Docker rejects on one side, so that only the edits are known.
+/// Returns a row for each service, network or other object that is added, removed or edited in the stack files.
+///
+/// This compares the files as they are written, for when Docker rejects one version and there are no specs to compare.
+/// The rows therefore don't say what the deploy does.
 pub(super) fn as_written(writer: EditWriter) -> Vec<Row> {
     let Some(new) = &writer.versions.new else { return Vec::new() };
     let Some(old) = &writer.versions.old else { return Vec::new() };
@@ -187,21 +190,24 @@ pub(super) fn as_written(writer: EditWriter) -> Vec<Row> {
     let objects: IndexSet<_> = new.keys().chain(old.keys()).collect();
     for (section, key) in objects {
         let [before, after] = [old, new].map(|it| it.get(section, key));
+        // In a new stack, only the services get rows. Its networks, volumes and the like go without saying.
         let is_part_of_new_stack = section != "services" && old.keys().next().is_none();
         let effect = Effect::without_claim(ExistsIn::of(before, after));
         let mut row = Row::new(ObjectKind::of_section(section), writer.mask.redact(key), effect);
         row.edits = writer.as_written(section, key);
 
-        if !is_part_of_new_stack && (before.is_none() || after.is_none() || !row.edits.is_empty()) {
+        let has_changed = before.is_none() || after.is_none() || !row.edits.is_empty();
+        if has_changed && !is_part_of_new_stack {
             rows.push(row);
         }
     }
     rows
 }
 
-/// Gives the `rows` of a stack that Docker no longer rejects their effect. What runs before it is not known.
-fn of_repair(mut rows: Vec<Row>) -> Vec<Row> {
-    // The edits of the services name the objects that they get or lose.
+/// Says in the `rows` what the deploy does if Docker rejected the old files and accepts the new ones. The old files
+/// cannot have been deployed, so it is not known whether an edited service already runs.
+fn with_effects_of_repair(mut rows: Vec<Row>) -> Vec<Row> {
+    // A new or removed network, secret or config needs no row, because the edits of the services name it.
     if rows.iter().any(|it| it.kind == ObjectKind::Service) {
         rows.retain(|it| it.kind == ObjectKind::Service || it.effect.kind == EffectKind::Changed);
     }
@@ -430,12 +436,15 @@ impl RowBuilder<'_> {
         Namespace(self.reviewed.diff.name)
     }
 
-    /// Names the routes and the callers that notice if a service is down.
+    /// Names the Traefik routes and the calling services that notice if the service of this `change` is down. `image`
+    /// is its image.
     fn affected_by(&self, change: &Change, image: &str) -> Vec<String> {
+        // The service is the proxy itself.
         if has_role(image, Role::Traefik) {
             return vec!["all routes".to_owned()];
         }
         let mut affected = self.dependents.of(&change.name);
+        // A route that this deploy adds has no clients yet.
         affected.routes.retain(|route| !self.reviewed.review.adds_route(route));
         // An address such as `${SERVER_NAME}` does not tell the reader which site is meant.
         if !self.options.view.shows_all() {
@@ -451,7 +460,8 @@ impl RowBuilder<'_> {
         routes.cloned().chain(callers).map(|it| self.writer.mask.redact(&it)).collect()
     }
 
-    /// Returns a row for each service that will keep running, unless a finding says so.
+    /// Returns a row for each service that was removed from the stack file, but that the deploy leaves running. A
+    /// service that a finding already reports gets none.
     fn orphaned_services(&self) -> impl Iterator<Item = Row> {
         let reported: Vec<_> = self
             .reviewed
@@ -497,12 +507,14 @@ impl RowBuilder<'_> {
         }
     }
 
-    /// Adds an edit of a line that only a step before Docker makes sense of, such as a line of a template.
+    /// Adds an edit to the `rows` whose effect depends on how the deploy processes the file before Docker reads it, as
+    /// with a line of a template. A service without a row gets one that says that it might restart.
     fn add_unevaluated_edit(&self, rows: &mut Vec<Row>, edit: &WrittenEdit) {
         let text = "might restart, depending on how the deploy processes the file";
         let effect = Effect::new(EffectKind::MightRestart, text);
 
-        // The parsed entry is easier to read than its lines, if it has the edit.
+        // For a key of a service, prefer the parsed values, which are easier to read than the raw lines. If they show
+        // no difference, fall back to the lines.
         if let [section, service, key, ..] = &edit.keys[..]
             && section == "services"
         {
@@ -514,6 +526,7 @@ impl RowBuilder<'_> {
                     rows.push(Row::new(ObjectKind::Service, name.clone(), effect));
                 }
                 for row in rows.iter_mut().filter(|it| it.is_of_service(&name)) {
+                    // Replace what the row already says about this key, so that the edit appears once.
                     row.edits.retain(|it| it.key != *key);
                     row.edits.extend_from_slice(&written);
                 }
@@ -523,8 +536,8 @@ impl RowBuilder<'_> {
         add_text_edit(rows, edit, effect, self.writer.mask);
     }
 
-    /// Lists the routes that appear or move below the service that causes it. A finding reports a lost route, except in
-    /// a revert.
+    /// Adds a line such as `+ route: shop.example.org` to the row of each service whose edit adds, moves or removes a
+    /// Traefik route.
     fn add_routes(&self, rows: &mut [Row], routes: &[RouteChange]) {
         for route in routes {
             let Some(cause) = route.cause.as_ref().map(ServiceId::full_name) else { continue };
@@ -532,12 +545,15 @@ impl RowBuilder<'_> {
             let Some(row) = rows.iter_mut().find(|it| it.is_of_service(key)) else { continue };
 
             let host = route.address.split(['/', ' ']).next().unwrap_or_default();
+            // An edit such as a new `Host` label already shows the route. The lines that this loop adds are no such
+            // edits.
             let is_in_edit = !host.is_empty()
                 && row.edits.iter().any(|it| it.key != "route" && it.text().contains(host));
             match route.change {
                 RouteEvent::Appears if !is_in_edit => {
                     row.edits.push(EditLine::new(Mark::Added, "route", &route.address));
                 }
+                // A finding reports a lost route, unless the deploy only undoes the one that added it.
                 RouteEvent::Goes if self.reviewed.review.reverts_route(route) => {
                     row.edits.push(EditLine::new(Mark::Removed, "route", &route.address));
                 }

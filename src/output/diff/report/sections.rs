@@ -168,11 +168,14 @@ fn heading(stacks: &[&ComparedStack], all: &[&ComparedStack], shows_all: bool) -
     join_with_and(&headings)
 }
 
-/// Lists the files of a stack, as in `production: stack.yml`. The environment is named if the name and the files also fit
-/// one of `all` stacks that is not among the `alike` ones.
+/// Lists the files of a stack for the heading of a section, with enough detail to tell it from `all` other stacks of
+/// the report. `alike` are the stacks that share the section.
+///
+/// If another deploy has the same name and files, this adds the environment, as in `production: stack.yml`, or else
+/// where the deploy command is.
 fn files_of(stack: &ComparedStack, alike: &[&ComparedStack], all: &[&ComparedStack]) -> String {
     let shortened = join_abbreviated(&stack.about.files);
-    // The file that tells two deploys apart is usually the last one.
+    // A long list is cut off at its end, but the file that tells two deploys apart is usually the last one.
     let is_ambiguous = all.iter().any(|it| {
         it.about.name == stack.about.name
             && it.about.files != stack.about.files
@@ -185,9 +188,10 @@ fn files_of(stack: &ComparedStack, alike: &[&ComparedStack], all: &[&ComparedSta
     };
     let twins = all.iter().filter(|it| is_twin(it)).count();
 
+    // The count includes the stack itself. The qualifier is what its label adds to its name, such as `production`.
     let Some(qualifier) = stack.qualifier.as_ref().filter(|_| twins > 1) else { return files };
     if qualifier.names_command {
-        // No environment tells the twins apart, but their commands do.
+        // No environment tells the twins apart, but their commands do. That is not needed if all share this section.
         let are_all_alike = alike.iter().filter(|it| is_twin(it)).count() == twins;
         if are_all_alike { files } else { format!("{files}, {}", stack.about.from) }
     } else {
@@ -203,8 +207,11 @@ struct RowFolder<'a> {
 }
 
 impl<'a> RowFolder<'a> {
+    /// Words a `row` of the stack with this label for printing, as in "db will restart with downtime, which affects
+    /// web". Without `-v`, long lists are shortened.
     fn show(&mut self, row: &'a Row, stack: &'a str) -> ShownRow {
         let mut predicate = row.effect.words(row.names.len());
+        // A row can stand for several services. If one of them calls another, the subject already names it.
         let affected: IndexSet<_> =
             row.affected.iter().filter(|it| !row.names.contains(it)).collect();
         if !affected.is_empty() {
@@ -240,10 +247,12 @@ impl<'a> RowFolder<'a> {
         }
     }
 
-    /// Returns the line that refers to an earlier row with the edits of this `row`, which is in the stack with this label.
+    /// Returns a line such as "(the same edits as web)" if an earlier row has printed the edits of this `row`. Returns
+    /// `None` if they should be printed. `stack` is the label of the row's stack.
     fn reference(&self, row: &Row, stack: &str) -> Option<String> {
         let &(service, other) = self.printed.get(&row.edits[..])?;
-        let earlier = match (other == stack, service == row.names[0]) {
+        let (is_same_stack, is_same_service) = (other == stack, service == row.names[0]);
+        let earlier = match (is_same_stack, is_same_service) {
             (true, true) => "above".to_owned(),
             (true, false) => service.to_owned(),
             (false, true) => format!("in {other}"),
@@ -251,11 +260,11 @@ impl<'a> RowFolder<'a> {
         };
         let reference = format!("(the same {} as {earlier})", plural(row.edits.len(), "edit"));
 
-        // A short edit such as `~ replicas: 2 → 3` is quicker to read than to look up.
         match &row.edits[..] {
             [] => None,
-            // Hidden values can differ.
+            // Masked values can differ although they look the same.
             [only] if only.value.is_none() || only.has_hidden_part => None,
+            // A short edit such as `~ replicas: 2 → 3` is quicker to read than to look up.
             [only] if only.text().chars().count() < reference.chars().count() => None,
             _ => Some(reference),
         }

@@ -181,7 +181,7 @@ impl ComparedStack {
             is_fixed: review.fixes_rejection(),
             fixed_error: review.fixed_error(),
             base_note: review.base_note(),
-            needs: needs(reviewed, &external_objects, &mask),
+            needs: new_needs(reviewed, &external_objects, &mask),
             all_gaps: review.gaps().clone(),
             release: review.order().release.clone(),
             details: optional_sections(reviewed, options),
@@ -411,7 +411,8 @@ impl ComparedStack {
         document.set_verdict(verdict, text, *passes);
     }
 
-    /// Removes the rows of the new external objects that "The deploy now needs" names.
+    /// Removes the row of each new external network, secret or config that the report already names in its closing
+    /// sentence, "The deploy now needs the secret …".
     fn remove_rows_of_needs(
         &mut self,
         reviewed: &ReviewedComparison,
@@ -425,6 +426,7 @@ impl ComparedStack {
                 (EffectKind::New, ObjectKind::Config) => GapKind::ExternalConfigs,
                 _ => return true,
             };
+            // The row has the object's key in the stack file, and the sentence its name in the swarm.
             let object = external_objects.get(&(kind, row.names[0].clone()));
             !object.is_some_and(|it| {
                 self.needs.has(kind, &shown_name(&it.name, reviewed, mask).into())
@@ -523,20 +525,30 @@ impl ComparedStack {
     }
 }
 
-/// Returns the external objects and the variables that a deploy did not need before.
-fn needs(reviewed: &ReviewedComparison, external_objects: &ExternalObjects, mask: &Mask) -> Gaps {
+/// Returns what the user must provide for this deploy, and did not have to before: external networks, secrets and
+/// configs, and variables without a default.
+///
+/// They are among the "gaps" of the review, which are the inputs that could not be checked.
+fn new_needs(
+    reviewed: &ReviewedComparison,
+    external_objects: &ExternalObjects,
+    mask: &Mask,
+) -> Gaps {
     let review = reviewed.review;
     let new_variables = review.new_variables();
     let mut needs = Gaps::default();
     for (kind, gap) in review.gaps().each().filter(|(kind, _)| needs::KINDS.contains(kind)) {
-        let is_new =
+        let is_new_key =
             matches!(review.old_side(), OldSideKind::Revision { gaps } if !gaps.has(kind, gap));
-        // A rotated secret keeps its key, and gets another name.
         match external_objects.get(&(kind, gap.name.clone())) {
+            // A stack whose files are unchanged needs nothing new.
             _ if review.is_untouched() => {}
-            Some(object) if (is_new && !object.was_used) || object.is_newly_used => {
+            // A new key for an object that was already in use needs nothing. Conversely, a rotated secret keeps its
+            // key, and gets a name that no service has used.
+            Some(object) if (is_new_key && !object.was_used) || object.is_newly_used => {
                 needs.add(kind, [shown_name(&object.name, reviewed, mask)]);
             }
+            // A gap that is no external object can be a variable.
             None if new_variables.contains(gap.name.as_str()) => needs.add(kind, [&gap.name]),
             _ => {}
         }
@@ -549,7 +561,8 @@ fn shown_name(name: &str, reviewed: &ReviewedComparison, mask: &Mask) -> String 
     mask.redact(&reviewed.review.stand_ins().in_value(name))
 }
 
-/// Says what a deploy without changes still restarts.
+/// Returns a note on what a deploy can still restart although it changes nothing: jobs, and services whose tag points
+/// to a new image. Returns `None` if the deploy has changes or fails.
 fn restarts_without_change(reviewed: &ReviewedComparison) -> Option<&'static str> {
     let diff = reviewed.diff;
     if !diff.is_empty() || !diff.succeeds() {
@@ -563,9 +576,12 @@ fn restarts_without_change(reviewed: &ReviewedComparison) -> Option<&'static str
 
     let mut running = diff.specs.services.values().filter_map(|it| diff.running.service(&it.name));
     let lacks_digest = running.any(|old| {
+        // A service without an ID comes from earlier stack files, which don't show whether it runs with a digest.
         !old.id.is_empty() && !old.spec.task_template.container_spec.image.contains('@')
     });
-    (diff.tags > 0).then_some(if lacks_digest {
+    // An image that the file pins to a digest cannot change in the registry.
+    let has_unpinned_image = diff.tags > 0;
+    has_unpinned_image.then_some(if lacks_digest {
         "Services without a digest will still restart if the registry answers, because the deploy adds it."
     } else {
         "Services will still restart if the registry has a new image for the same tag."

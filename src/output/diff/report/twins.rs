@@ -5,9 +5,11 @@ use crate::output::diff::report::stack::ComparedStack;
 use crate::output::diff::report::{ComparedChange, Problem, unedited};
 
 impl ComparedChange {
-    /// Gives each service its worst effect among the commands that deploy its stack. For example, a pipeline that tags
-    /// the image with the commit restarts a service, and a script with an unknown tag only might.
+    /// Gives the same rows to all commands that deploy one stack, so that the report shows each service once, with its
+    /// worst effect. For example, a pipeline that tags the image with the commit restarts a service, and a script with
+    /// an unknown tag only might.
     pub(crate) fn join_commands_of_one_stack(&mut self) {
+        // Group the indexes of the deploys that only their commands tell apart, unlike staging and production.
         let mut groups: Vec<Vec<usize>> = Vec::new();
         for (index, stack) in
             self.stacks.iter().enumerate().filter(|(_, it)| it.is_named_by_command())
@@ -24,6 +26,8 @@ impl ComparedChange {
             let rows = worst_rows(group.iter().flat_map(|it| &self.stacks[*it].rows));
             for &index in group {
                 let stack = &mut self.stacks[index];
+                // Caveats such as "If TAG has changed, web will restart" only apply to services that the joined rows
+                // leave running.
                 stack.possible_releases.retain(|it| unedited::keeps_tasks(&rows, &it.service));
                 stack.rebuilt.retain(|it| unedited::keeps_tasks(&rows, it));
                 stack.rows.clone_from(&rows);
@@ -32,9 +36,9 @@ impl ComparedChange {
     }
 }
 
-/// Whether two deploys are one stack, and one row for each object can show the edits of both. Different edits, such as
-/// two new tags, are a sign of two environments.
+/// Whether two commands deploy the same stack, and their results are so alike that one set of rows can stand for both.
 fn can_join(one: &ComparedStack, other: &ComparedStack) -> bool {
+    // Different edits of one object, such as two new tags, are a sign of two environments.
     let agrees = |row: &Row| {
         let mut same_object = other.rows.iter().filter(|it| is_same_object(it, row));
         same_object.all(|it| it.edits == row.edits || it.edits.is_empty() || row.edits.is_empty())
@@ -45,8 +49,10 @@ fn can_join(one: &ComparedStack, other: &ComparedStack) -> bool {
     };
     one.is_same_stack_as(other)
         && !(contradicts(one, other) || contradicts(other, one))
+        // The rows of a rejected or hypothetical deploy don't say what will happen, so they can't mix with others.
         && (one.is_rejected(), one.is_hypothetical())
             == (other.is_rejected(), other.is_hypothetical())
+        // A deploy that the change adds or removes keeps its own rows.
         && [one, other].iter().all(|it| it.is_deployed_on_both_sides())
         && one.rows.iter().all(agrees)
 }
@@ -55,7 +61,8 @@ fn is_same_object(one: &Row, other: &Row) -> bool {
     one.kind == other.kind && one.names == other.names
 }
 
-/// Keeps one row for each object. It has the worst effect, and the edits, notes and callers of all.
+/// Merges the rows of several commands that deploy one stack. Each object keeps one row, with the worst effect, the
+/// first edits that any command shows, and all notes and affected callers.
 fn worst_rows<'a>(all: impl Iterator<Item = &'a Row>) -> Vec<Row> {
     let mut rows: Vec<Row> = Vec::new();
     for row in all {
@@ -63,7 +70,9 @@ fn worst_rows<'a>(all: impl Iterator<Item = &'a Row>) -> Vec<Row> {
             rows.push(row.clone());
             continue;
         };
-        if (row.effect.kind, !row.effect.fails) < (kept.effect.kind, !kept.effect.fails) {
+        // The kinds are ordered with the worst first. Within one kind, a failure is worse.
+        let rank = |it: &Row| (it.effect.kind, !it.effect.fails);
+        if rank(row) < rank(kept) {
             kept.effect = row.effect.clone();
             kept.routine.clone_from(&row.routine);
         }

@@ -95,7 +95,10 @@ pub(super) fn set_aside(stacks: &[ComparedStack]) -> (Vec<&ComparedStack>, Vec<&
     stacks.iter().partition(|it| !has_changed_stack || it.likelihood != DeployLikelihood::Unlikely)
 }
 
-/// Returns the sentences that name the `mentioned` files, and say whether the `shown` stacks have all their edits.
+/// Returns the closing sentences about edited files that do not seem to be deployed, such as a Compose file for
+/// development. Such files are only `mentioned`, while the `shown` stacks have their rows printed.
+///
+/// One sentence names the files whose edits are all among the printed ones, and another names the rest.
 pub(super) fn sentences(mentioned: &[&ComparedStack], shown: &[&ComparedStack]) -> Vec<String> {
     let shown_rows = shown.iter().flat_map(|it| &it.rows);
     let printed: FxHashSet<_> = shown_rows.map(|it| (&it.names, &it.edits)).collect();

@@ -54,7 +54,10 @@ pub(super) fn add_fresh_restarts(
     }
 }
 
-/// Returns the variables whose new value would restart a service that the `rows` leave running. Their texts are masked.
+/// Selects the `variables` for a caveat such as "If TAG has changed, web will restart", and masks their texts.
+///
+/// Their values come from outside Git, as in `image: app:${TAG}`, so comparing the files cannot show that restart. A
+/// variable is left out if the `rows` already say that its service restarts.
 pub(super) fn possible_releases(
     rows: &[Row],
     variables: &BTreeSet<ReleaseVariable>,
@@ -114,12 +117,14 @@ fn concerns_change(variable: &ReleaseVariable, stack: &ComparedStack) -> bool {
         || stack.rows.iter().any(|it| it.is_of_service(&variable.service))
 }
 
-/// Names and counts the services that restart if their images are rebuilt.
+/// Returns the list and the number of the services that restart if their images are rebuilt, because the change edits
+/// the source of those images. Returns `None` if there are none.
 pub(super) fn rebuilt_services<'a>(
     stacks: impl IntoIterator<Item = &'a ComparedStack>,
 ) -> Option<(String, usize)> {
     let stacks = Vec::from_iter(stacks);
-    // Another deploy of the same stack can have a row that says that the service restarts.
+    // Leave out a service that already restarts according to another deploy of the same stack, which is one with the
+    // same name or the same files.
     let is_news = |service: &str, stack: &ComparedStack| {
         let is_same = |it: &&&ComparedStack| {
             it.about.name == stack.about.name || it.about.files == stack.about.files

@@ -16,9 +16,11 @@ impl Problem {
         !self.weight.is_of_change() && self.weight.effect() == Effect::Rejects
     }
 
-    /// Whether it is an error with which the stack of this `label` failed before, and which no edit comes near.
+    /// Whether this problem is an old error that has nothing to do with the edits, so that one closing sentence can
+    /// replace its finding. `label` identifies its stack among the `stacks`.
     pub(super) fn is_untouched_error(&self, label: &str, stacks: &[ComparedStack]) -> bool {
         let Some(finding) = &self.finding else { return false };
+        // Up to `Past`, the blame means that the stack is unchanged, or had the same failure before.
         let failed_before = self.block.is_existing && self.weight.blame() <= Blame::Past;
         if !failed_before || self.block.severity < Severity::Error {
             return false;
@@ -26,19 +28,22 @@ impl Problem {
 
         let rows = stacks.iter().filter(|it| it.label == label).flat_map(|it| &it.rows);
         let mut rows = rows.filter(|row| finding.services.iter().any(|it| row.is_of_service(it)));
-        // The row of a service whose new tasks fail needs the whole finding. Docker rejects a key whatever else is edited.
+        // Docker accepts the stack, but the new tasks can fail. If the service has a row, that row needs the whole
+        // finding.
         if self.weight.effect() != Effect::Rejects {
             // An essential note can have the real cause, such as a node that is down.
             return rows.next().is_none() && finding.essential_notes().next().is_none();
         }
+        // Docker rejects a key whatever else is edited, so only an edit of that key counts. It is the third in a path
+        // such as `services`, `web`, `mem_limit`.
         let Some(key) = finding.names.keys.get(2) else { return true };
         rows.flat_map(|it| &it.edits)
             .all(|it| it.key.split(['.', ' ']).next() != Some(key.as_str()))
     }
 }
 
-/// Returns a sentence for each stack with such `errors`, and for each untouched stack whose rejection the `policy` fails
-/// the command for. Each error has the label of its stack.
+/// Returns a sentence such as "Existing error: … (stack.yml:4)." for each stack with old `errors` that the edits have
+/// nothing to do with. Each error comes with the label of its stack.
 pub(super) fn sentences(
     errors: &[(&str, &Problem)],
     change: &ComparedChange,
@@ -48,6 +53,7 @@ pub(super) fn sentences(
     for &(stack, problem) in errors {
         by_stack.entry(stack).or_default().push(problem);
     }
+    // A stack that the change does not touch needs a sentence too, if its rejection makes the command fail.
     for (stack, problem) in change.problems() {
         if problem.rejects_untouched_stack() && policy.rejects(problem.weight) {
             by_stack.entry(stack).or_insert_with(|| vec![problem]);

@@ -237,7 +237,10 @@ fn called_new(count: &str) -> String {
     }
 }
 
-/// Counts the `new` findings that are not the reason for a failure. `says_new` is for a report that has others too.
+/// Returns the clause of the last line that counts the findings which the change introduces, such as "1 error and 2
+/// warnings". `new` excludes those that another clause gives as the reason for a failure.
+///
+/// With `says_new`, it says "2 new warnings", because the report also prints existing ones.
 fn new_findings(new: &[ProblemAssessment], verdict: &Verdict, says_new: bool) -> Option<String> {
     let (errors, milder): (Vec<_>, Vec<_>) =
         new.iter().map(|it| it.severity()).partition(|it| *it == Severity::Error);
@@ -252,7 +255,8 @@ fn new_findings(new: &[ProblemAssessment], verdict: &Verdict, says_new: bool) ->
                 format_count(count, "error")
             ))
         }
-        // The clause about a touched stack stands for the errors that make it fail. One about an untouched stack doesn't.
+        // An earlier clause already stands for the errors that make a changed stack fail, so these are "other" errors.
+        // A blame below `Past` means that the failing stack is unchanged.
         count if deploy_failure(verdict).is_some_and(|it| it.blame >= Blame::Past) => {
             Some(format_count(count, "other error"))
         }
@@ -264,10 +268,15 @@ fn new_findings(new: &[ProblemAssessment], verdict: &Verdict, says_new: bool) ->
     (!new.is_empty()).then(|| join_with_and(&counts.collect::<Vec<_>>()))
 }
 
-/// Says which deploys fail. `causes` is the number of findings in the report that make them fail.
+/// Returns the clause of the last line that says which deploys fail, such as "Docker will reject shop because of 2
+/// errors". `causes` is the number of findings in the report that make them fail.
+///
+/// The failure's `blame` relates it to the change: `Past` means that the changed stack had the same failure before, and
+/// `Accepted` that an ignore comment accepts it.
 fn failed_deploy(failure: &DeployFailure, counts: &Counts, causes: usize) -> String {
     let stacks = counts.stack_names(&failure.stacks);
     let noun = if failure.blame == Blame::Accepted { "accepted error" } else { "error" };
+    // A failure has at least one cause, even if the report lists none.
     let errors = format_count(causes.max(1), noun);
     match (failure.blame, failure.effect) {
         (Blame::UnchangedStack | Blame::UnchangedGuess, effect) => {

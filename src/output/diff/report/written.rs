@@ -39,9 +39,10 @@ const LABEL_KEYS: [&str; 2] = ["labels", "deploy.labels"];
 
 /// Returns the report's lines for one edit of a stack file, with its old and new value masked.
 pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
+    // Record whether each side has a secret or a variable, because the masked lines may not show that.
     let [removed, added] = [edit.old, edit.new].map(|side| {
         let Some(setting) = side else { return ValueKind::Plain };
-        kind_of(setting, &masked(setting, &edit.key, edit.name.unwrap_or_default(), mask))
+        sensitivity(setting, &masked(setting, &edit.key, edit.name.unwrap_or_default(), mask))
     });
 
     let mut lines = formatted(edit, mask);
@@ -54,9 +55,11 @@ pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
     lines
 }
 
-/// Classifies a `setting`, whose masked form is `shown`.
-fn kind_of(setting: &Setting, shown: &Value) -> ValueKind {
+/// Says whether a `setting` contains a secret, a variable such as `${TAG}`, or only plain text. `shown` is its masked
+/// form. A list or a mapping gets the kind of its most sensitive item.
+fn sensitivity(setting: &Setting, shown: &Value) -> ValueKind {
     let kind = match (&setting.value, shown) {
+        // Masking only changes a text that has a secret.
         (SettingValue::Text(text), Value::String(shown)) if text != shown => {
             Some(ValueKind::Secret)
         }
@@ -65,10 +68,10 @@ fn kind_of(setting: &Setting, shown: &Value) -> ValueKind {
             (!uses.is_empty()).then_some(ValueKind::Variable)
         }
         (SettingValue::List(items), Value::Array(shown)) => {
-            items.iter().zip(shown).map(|(item, shown)| kind_of(item, shown)).max()
+            items.iter().zip(shown).map(|(item, shown)| sensitivity(item, shown)).max()
         }
         (SettingValue::Map(entries), _) => {
-            entries.iter().map(|(name, it)| kind_of(it, &shown[name])).max()
+            entries.iter().map(|(name, it)| sensitivity(it, &shown[name])).max()
         }
         _ => None,
     };
@@ -150,9 +153,10 @@ pub(super) fn of_new_service(service: &Setting, mask: &Mask) -> Vec<EditLine> {
     edits.filter(|it| !is_default(it)).flat_map(|it| lines(&it, mask)).collect()
 }
 
-/// Returns the lines for an edit that was only compared as text. `keys` lead from its object to the lines.
+/// Returns the report's lines for an edit that could only be compared as text, such as a line of a template. `keys` are
+/// the YAML keys between the service or other object and the edited lines, such as `deploy` and `replicas`.
 pub(super) fn of_text(edit: &WrittenEdit, keys: &[String], mask: &Mask) -> Vec<EditLine> {
-    // A merge key changes the mapping that it is in.
+    // The merge key `<<` changes the mapping that it is in, so name that mapping.
     let keys: Vec<_> = keys.iter().map(String::as_str).filter(|it| *it != "<<").collect();
     let key = if keys.is_empty() { "a line".to_owned() } else { mask.redact(&keys.join(".")) };
     let values = |lines: &[WrittenLine]| -> Option<Vec<String>> {
@@ -166,6 +170,7 @@ pub(super) fn of_text(edit: &WrittenEdit, keys: &[String], mask: &Mask) -> Vec<E
             let removed = removed.iter().map(|it| slot.line(Mark::Removed, it));
             removed.chain(added.iter().map(|it| slot.line(Mark::Added, it))).collect()
         }
+        // A line has no value if its key could hold a secret. Only say that the key has changed.
         _ => vec![EditLine::without_value(Mark::Changed, &key)],
     }
 }
@@ -329,13 +334,16 @@ fn with_variables_restored(text: &str, starred: &str, name: &str, mask: &Mask) -
     shown.into_iter().collect()
 }
 
-/// Shows a masked part of a `command` again if it only refers to a variable of the container, as `$$DB_PASSWORD` does.
+/// Unmasks the parts of a `command` that only refer to a variable of the container, as `$$DB_PASSWORD` does. `starred`
+/// is the command with a `*` for each character of a secret.
 fn with_shell_variables(command: &str, starred: &str) -> String {
     let is_reference = |text: &str| {
         let name = text.trim_matches(['\\', '"']).strip_prefix("$$").unwrap_or_default();
         let name = name.strip_circumfix('{', '}').unwrap_or(name);
+        // A password can start with `$` too, so only an upper-case name with an underscore counts.
         name.contains('_') && name.chars().all(|it| it.is_ascii_uppercase() || it == '_')
     };
+    // Characters are restored by position, which only works if masking has kept the length.
     if command.chars().count() != starred.chars().count() {
         return starred.to_owned();
     }
