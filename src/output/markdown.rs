@@ -83,8 +83,8 @@ fn html(text: &str) -> String {
     neutral(text, "")
 }
 
-/// Puts a backslash before the characters in `escape`, and breaks up HTML tags, references and
-/// URLs.
+/// Makes text from the user's files safe for a comment on GitHub or GitLab. It escapes HTML, puts a backslash before
+/// the characters in `escape`, and keeps mentions, references and URLs from becoming links.
 fn neutral(text: &str, escape: &str) -> String {
     let text = escape_control_chars(text);
     let mut safe = String::with_capacity(text.len());
@@ -99,21 +99,20 @@ fn neutral(text: &str, escape: &str) -> String {
         }
 
         let next = rest.peek().copied().unwrap_or(' ');
-        // Mentions, issue numbers and URLs are detected after rendering, so a backslash does not
-        // stop them.
+        // Mentions, references and URLs are detected after rendering, so a backslash does not stop them, but a
+        // zero-width space does. Besides `@user` and `#12`, GitLab links forms such as `!12` and `~"a label"`.
         let is_reference = matches!(c, '@' | '#' | '!' | '$' | '%' | '~' | '&')
             && (next.is_alphanumeric() || matches!(next, '"' | '_'));
         let is_address = c == ':' && next == '/';
         let is_host = next == '.' && safe.to_ascii_lowercase().ends_with("www");
         if is_reference || is_address || is_host {
-            safe.push_str(NOTHING);
+            safe.push_str(ZERO_WIDTH_SPACE);
         }
     }
     safe
 }
 
-/// A zero-width space.
-const NOTHING: &str = "&#8203;";
+const ZERO_WIDTH_SPACE: &str = "&#8203;";
 
 /// Formats text as a code span that is safe in a table cell.
 pub(super) fn code(text: &str) -> String {

@@ -48,10 +48,12 @@ pub(super) fn visible_part(line: &str) -> Option<&str> {
     Some(column.trim_start().trim_start_matches('"'))
 }
 
-/// Explains the message of which only the start is `visible`.
+/// Explains an error that `docker service ps` has cut off, so that only its start is `visible`. The advice begins with
+/// the command that shows the whole message.
 pub(super) fn matches(swarm: &SwarmSelection, visible: &str) -> Vec<ExplanationMatch> {
     let text = format!("{visible}…");
     let input = NormalizedInput::new(&text);
+    // `alone` marks the fallbacks for general phrases, such as "no space left on device".
     let specific = ENTRIES.iter().filter(|it| !it.alone);
     let mut found: Vec<_> = specific.filter_map(|it| explain_start(it, swarm, &input)).collect();
 
@@ -61,6 +63,7 @@ pub(super) fn matches(swarm: &SwarmSelection, visible: &str) -> Vec<ExplanationM
     match causes.len() {
         // A longer text can have whole messages before the cut.
         0 => found = whole_messages(swarm, &text),
+        // All known messages with this start mean the same, so one explanation is enough.
         1 => found.truncate(1),
         _ => return vec![ambiguous(text, Vec::from_iter(causes), request)],
     }

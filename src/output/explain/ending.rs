@@ -39,16 +39,20 @@ fn entries() -> impl Iterator<Item = &'static Entry> {
     ENTRIES.iter().filter(|it| it.rule.is_some() && !it.alone && it.context.is_empty())
 }
 
-/// Returns the entry whose template has most of the words of the line, and of these the shortest.
+/// Explains a `line` that has only the end of a known error message, because its start was cut off.
+///
+/// Each entry's template (`says`) is tried from each of its words on. The entry that matches the most literal letters
+/// wins, and among equals the one with the shortest template.
 fn by_template(swarm: &SwarmSelection, line: &str) -> Option<ExplanationMatch> {
     let found = entries().filter_map(|entry| {
         MessagePattern::ends(&entry.says).find_map(|(end, letters)| {
-            // Compiling an expression for each end would be slow.
+            // Compiling an expression for each end would be slow, so first look for the text before its first `{name}`.
             if !line.contains(end.split('{').next()?) {
                 return None;
             }
 
             let pattern = MessagePattern::new(end);
+            // The match must begin the line, apart from the rest of a word or a prefix such as a timestamp.
             let (range, words) =
                 pattern.find(line).into_iter().find(|(range, _)| is_start(&line[..range.start]))?;
             let rank = (Reverse(letters), pattern::letters(&entry.says));

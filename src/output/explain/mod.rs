@@ -238,7 +238,8 @@ impl Entry {
         }
     }
 
-    /// Explains the message in a range of `text`, with regard to what follows it.
+    /// Explains the error message that this entry has matched at a `range` of `text`. `words` are the captured values.
+    /// If the message shows an empty value, such as `""`, an unset variable is given as the likely cause.
     fn explain_range(
         &'static self,
         swarm: &SwarmSelection,
@@ -253,8 +254,11 @@ impl Entry {
         let message = &text[range.start..end];
 
         let mut explained = self.explain(swarm, message, words);
+        // Keep an explanation that already deals with variables, or that lists several causes.
         let has_own_cause = self.covers_variables || !self.causes.is_empty();
-        if self.rule.is_some() && !has_own_cause && has_empty_value(message, &text[end..]) {
+        // An entry has a rule if the fault is in the stack file, which is where Docker substitutes variables.
+        let is_about_stack_file = self.rule.is_some();
+        if is_about_stack_file && !has_own_cause && has_empty_value(message, &text[end..]) {
             explained.suspect_variable();
         }
         explained
@@ -318,7 +322,11 @@ pub fn explain(text: &str) -> Vec<Explanation> {
     matches(SwarmSelection::DEFAULT, text).into_iter().map(|it| it.explanation).collect()
 }
 
-/// Like [`explain`], with all details, and with commands that reach `swarm`.
+/// Explains every known error message in `text`, like [`explain`], but with all details. Suggested commands reach
+/// `swarm`.
+///
+/// Messages that `docker service ps` has cut off with `…` are recognized by their start. The lines between them are
+/// searched together, because a message can span several.
 pub(crate) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<ExplanationMatch> {
     let mut found = Vec::new();
     let mut whole_lines = String::new();
@@ -329,6 +337,7 @@ pub(crate) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<ExplanationMatc
             if cut_messages.len() >= MAX_CUT_MESSAGES || !cut_messages.insert(visible) {
                 continue;
             }
+            // Explain the earlier lines first, to keep the order of the input.
             found.extend(whole_messages(swarm, &std::mem::take(&mut whole_lines)));
             found.extend(cut::matches(swarm, visible));
         } else {
@@ -339,6 +348,7 @@ pub(crate) fn matches(swarm: &SwarmSelection, text: &str) -> Vec<ExplanationMatc
 
     let mut seen = BTreeSet::new();
     found.retain(|it| seen.insert((it.explanation.text.clone(), it.explanation.means.clone())));
+    // As a last resort, look for a message whose start is missing.
     if found.is_empty() { ending::matches(swarm, text) } else { found }
 }
 
@@ -357,7 +367,11 @@ fn locate_entries(swarm: &SwarmSelection, input: &NormalizedInput, found: &mut V
     }
 }
 
-/// Explains the errors about the schema that the tables have in another wording.
+/// Explains the schema errors of Docker 29.8 and later, such as
+/// `services.web: additional property 'profiles' is not allowed`.
+///
+/// The known messages are listed in the wording of earlier clients, so each error is translated to that wording and
+/// then looked up.
 fn schema_errors(swarm: &SwarmSelection, input: &NormalizedInput) -> Vec<Located> {
     let mut found = Vec::new();
     for error in SchemaError::all(input) {
@@ -368,6 +382,7 @@ fn schema_errors(swarm: &SwarmSelection, input: &NormalizedInput) -> Vec<Located
                 continue;
             };
 
+            // Quote the user's message, and not its translation.
             input.text[error.range.clone()].clone_into(&mut explained.explanation.text);
             found.push(Located {
                 range: error.range.clone(),

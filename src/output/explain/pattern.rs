@@ -43,8 +43,10 @@ pub(super) struct MessagePattern {
 /// The name and the captured value of each placeholder.
 pub(super) type Captures<'a> = Vec<(&'a str, &'a str)>;
 
-/// Returns the capture group for a placeholder, given the text `before` and `after` it. Only one at the end is greedy.
+/// Returns the regex group for the placeholder `{name}` in a message template, given the text `before` and `after` it.
+/// A group is lazy, so that it stops at the text after it, unless it ends the template.
 fn capture_group(before: &str, name: &str, after: &str) -> &'static str {
+    // `{place}` only matches a path in a stack file, such as `services.web.ports`.
     if name == "place" {
         return PLACE;
     }
@@ -116,6 +118,7 @@ impl MessagePattern {
 
     /// Returns the range and the captured values of each match in `text`.
     pub(super) fn find<'a>(&'a self, text: &'a str) -> Vec<(Range<usize>, Captures<'a>)> {
+        // Every match contains this text. Checking it first avoids compiling hundreds of expressions.
         if !text.contains(&self.literal) {
             return Vec::new();
         }

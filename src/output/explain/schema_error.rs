@@ -39,7 +39,8 @@ enum Violation<'a> {
 }
 
 impl<'a> SchemaError<'a> {
-    /// Returns the errors in an `input` that have their place.
+    /// Finds the schema errors in an `input` that start with their path in the stack file, such as
+    /// `services.web: additional property 'profiles' is not allowed`.
     pub(super) fn all(input: &'a NormalizedInput) -> Vec<Self> {
         // The paths of other programs can end like ours, as `spec.volumes.0` does.
         static START: LazyLock<Option<Regex>> =
@@ -47,6 +48,7 @@ impl<'a> SchemaError<'a> {
 
         let text = input.text.as_str();
         // Most inputs have no such error, and need not wait for the expressions to be compiled.
+        // Each of the known wordings contains one of these texts.
         let signs = ["propert", ": must be ", ": value must be ", " is not valid ", ": items at "];
         if !signs.iter().any(|it| text.contains(it)) {
             return Vec::new();
@@ -55,7 +57,7 @@ impl<'a> SchemaError<'a> {
         let errors = START.iter().flat_map(|it| it.captures_iter(text)).filter_map(|start| {
             let place = start.get(1)?;
             let after = start.get(0)?.end();
-            let (kind, length) = Violation::read(&text[after..])?;
+            let (kind, length) = Violation::parse_start(&text[after..])?;
             // The reason for a wrong format fills the rest of the line.
             let end = match kind {
                 Violation::WrongFormat(_) => input.lines(&(after..after + length)).end,
@@ -72,10 +74,11 @@ impl<'a> SchemaError<'a> {
         let line = line.trim_start_matches(['.', '…', ' ']);
         let with_place = line.split_once(": ").filter(|(place, _)| !place.contains(' '));
         let (place, rest) = with_place.unwrap_or(("", line));
-        Some(Self { range: 0..line.len(), place, kind: Violation::read(rest)?.0 })
+        Some(Self { range: 0..line.len(), place, kind: Violation::parse_start(rest)?.0 })
     }
 
-    /// Returns the error as the table words it. That takes one message for each key.
+    /// Translates the error to the wording of Docker clients before 29.8, in which `schema.toml` lists the known
+    /// messages. They print a separate message for each unknown or missing key.
     pub(super) fn table_wordings(&self) -> Vec<String> {
         let complaints = match &self.kind {
             Violation::UnknownKeys(keys) => {
@@ -99,8 +102,9 @@ impl<'a> SchemaError<'a> {
 }
 
 impl<'a> Violation<'a> {
-    /// Reads the start of the `text` after a place, and also returns the length of what it has read.
-    fn read(text: &'a str) -> Option<(Self, usize)> {
+    /// Parses the complaint at the start of `text`, such as `additional property 'profiles' is not allowed`, and also
+    /// returns its length in bytes. `text` is what follows the path, such as `services.web: `, in Docker's error.
+    fn parse_start(text: &'a str) -> Option<(Self, usize)> {
         static WORDINGS: LazyLock<Option<Regex>> = LazyLock::new(|| {
             let words = "'[^']*'(?:, '[^']*')*";
             let kind = "(?:null|an? (?:boolean|integer|list|mapping|number|string))";
@@ -123,6 +127,7 @@ impl<'a> Violation<'a> {
         } else if let Some(keys) = part("missing") {
             Self::MissingKeys(unquoted_keys(keys))
         } else if let Some(types) = part("types") {
+            // Drop the articles from a list such as "a string or a list".
             Self::WrongType(types.split(" or ").filter_map(|it| it.rsplit(' ').next()).collect())
         } else if let Some(name) = part("format") {
             Self::WrongFormat(name)

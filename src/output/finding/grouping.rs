@@ -127,8 +127,11 @@ pub(crate) fn group_by_remedy(
     blocks
 }
 
-/// Gives one note about all inventories to the first block that needs it, and removes the others. Unless the report
-/// `shows_all`, only a block that names something which its inventory lacks needs it.
+/// Merges the notes that say which inventories (such as `nodes.yml`) the findings rest on, so that a report prints only
+/// one. The first block that needs such a note gets it.
+///
+/// Unless the report `shows_all`, a block only needs it if its finding rests on something that comes and goes, such as
+/// a label or a secret.
 pub(in crate::output) fn name_inventories_once<'a>(
     blocks: impl IntoIterator<Item = &'a mut FindingBlock>,
     shows_all: bool,
@@ -172,7 +175,9 @@ impl FindingBlock {
         }
     }
 
-    /// Names the first few of the `others` under `also:`, and counts the rest, which it does not evaluate.
+    /// Lists the locations of the `others`, which are findings with the same remedy, under `also:` in this block.
+    /// Unless the report `shows_all`, only the first few are listed. The rest are counted without being taken from the
+    /// iterator.
     fn list_others(
         &mut self,
         others: impl ExactSizeIterator<Item = Self>,
@@ -187,14 +192,20 @@ impl FindingBlock {
             let subject = self.subject_of(&other, labels);
             Some(OtherPlace { location: other.locations.into_iter().next()?, subject })
         });
+        // Remove the duplicates, and keep the order.
         self.others = places.collect::<IndexSet<_>>().into_iter().collect();
         self.omitted_others += all - named;
     }
 
-    /// Returns what tells an `other` finding from this one. `labels` decides if its name is not enough.
+    /// Returns the label of an `other` finding that this block lists under `also:`, such as `api` in
+    /// `stack.yml:12 (api)`.
+    ///
+    /// A name is enough if both findings say the same. Otherwise, `labels` chooses between the whole message and a word
+    /// from it.
     fn subject_of(&self, other: &Self, labels: OtherLabels) -> Option<String> {
+        // The message without the names of its service and its value.
         let statement = |block: &Self| block.names.removed_from(&block.message);
-        let is_other_side = other.conflict.is_some() && other.conflict == self.conflict;
+        let is_same_conflict = other.conflict.is_some() && other.conflict == self.conflict;
         let name = other.names.difference_from(&self.names, &other.message);
 
         // On the same line, the name of the same service would only repeat this finding.
@@ -202,9 +213,10 @@ impl FindingBlock {
         let is_lookalike = line(self) == line(other)
             && name == self.names.subject
             && self.message != other.message;
+        // The rule declares that its findings only need a name to tell them apart.
         let is_alike = matches!(grouping(self.rule), Grouping::OneRemedy | Grouping::Alike);
         let says_same = is_alike
-            || is_other_side
+            || is_same_conflict
             || self.message == other.message
             || statement(self) == statement(other);
         match labels {

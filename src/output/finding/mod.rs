@@ -192,7 +192,8 @@ impl FindingBlock {
         (!self.locations.is_empty()).then(|| self.list_locations(ToString::to_string))
     }
 
-    /// Returns what follows the locations in the compact form, such as ` (service db) (not new)`.
+    /// Returns what follows the locations of a finding that is printed without source lines, such as
+    /// ` (service db) (not new)`. It omits the services if the message already names them.
     pub(crate) fn context(&self) -> String {
         let list = |noun, names: &[String]| {
             format!(" ({} {})", plural(names.len(), noun), join_at_most(names, MAX_NAMES, "and"))
@@ -234,7 +235,8 @@ impl FindingBlock {
         remarks
     }
 
-    /// Returns the remark that names the other findings, one on each line.
+    /// Returns the `also:` remark, which lists the other findings with the same remedy, one on each line, and counts
+    /// those that are left out. Returns `None` if there are no others.
     fn also(&self) -> Option<RemarkLine> {
         let omitted = self.omitted_others;
         let count = if self.others.is_empty() {
@@ -249,6 +251,7 @@ impl FindingBlock {
             label: ALSO,
             text: lines.next()?,
             steps: Vec::new(),
+            // These are not commands, but this is the field whose entries each get a line.
             commands: lines.collect(),
         })
     }

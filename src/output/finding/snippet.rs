@@ -50,6 +50,7 @@ impl<'a> Snippet<'a> {
         folder: &'a Path,
         width: usize,
     ) -> Self {
+        // Repetitions of the same problem are listed under `also:` instead of being underlined.
         let mut related = finding.related.iter().filter(|it| it.text() != ALSO_HERE);
         let labels: Vec<&Label> = related.by_ref().take(MAX_RELATED).collect();
         let rest = related.count();
@@ -82,18 +83,24 @@ impl<'a> Snippet<'a> {
         self.omitted.iter().try_for_each(|it| self.frame.bullet("", it, out))
     }
 
-    /// Returns the source lines of the spans by file, beginning with the file of the first span.
+    /// Returns the source lines to print for the spans, by file and with secrets masked. The file of the finding
+    /// itself, which has the first span, comes first.
     fn excerpts(&self) -> Vec<(SourceId, Vec<ExcerptLine>)> {
+        const MIN_SOURCE_WIDTH: usize = 20;
+
         let Self { stack, spans, .. } = self;
         let mut by_file: BTreeMap<(bool, SourceId), Vec<usize>> = BTreeMap::new();
         for (at, span) in spans.iter().enumerate() {
-            by_file.entry((span.source != spans[0].source, span.source)).or_default().push(at);
+            let is_other_file = span.source != spans[0].source;
+            by_file.entry((is_other_file, span.source)).or_default().push(at);
         }
 
+        let gutter = self.frame.margin + " | ".len();
         let most =
-            self.frame.width.saturating_sub(self.frame.margin + 3).clamp(20, MAX_SOURCE_WIDTH);
+            self.frame.width.saturating_sub(gutter).clamp(MIN_SOURCE_WIDTH, MAX_SOURCE_WIDTH);
         let files = by_file.into_iter().map(|((_, id), here)| {
             let places: Vec<_> = here.into_iter().map(|at| (at, spans[at])).collect();
+            // The spans of the secrets are sorted by file. Take those of this one.
             let hidden = &stack.hidden.spans;
             let hidden = &hidden[..hidden.partition_point(|it| it.source <= id)];
             let hidden = &hidden[hidden.partition_point(|it| it.source < id)..];
@@ -110,8 +117,10 @@ impl<'a> Snippet<'a> {
         out: &dyn WriteColor,
     ) -> io::Result<String> {
         let ExcerptLine { number, text, .. } = line;
+        // This only selects a style, to which `render` gives the color of the real severity.
         let severity = codespan::Severity::Error;
         self.render(out, |renderer| {
+            // The last two arguments are for labels that span several lines, of which there are none.
             renderer.render_snippet_source(
                 self.frame.margin,
                 *number,
@@ -175,6 +184,7 @@ impl<'a> Snippet<'a> {
         };
         let config = Config { chars: Chars::ascii(), ..Config::default() };
 
+        // A synchronous writer, such as an old Windows console, sets colors through calls instead of escape codes.
         let is_ansi = out.supports_color() && !out.is_synchronous();
         let mut buffer = if is_ansi { Buffer::ansi() } else { Buffer::no_color() };
         let mut writer = StylesWriter::new(&mut buffer, &styles);

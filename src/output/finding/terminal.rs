@@ -35,11 +35,12 @@ impl FindingBlock {
         self.write_details(width, out)
     }
 
-    /// Writes the lines of the compact form that follow the message.
+    /// Writes what follows the message of a finding that is printed without source lines: its locations and rule ID,
+    /// and then its notes and help.
     pub(crate) fn write_details(&self, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
         let frame = FindingFrame { margin: MIN_MARGIN, width };
         if let Some(locations) = self.location_text() {
-            // A list can be very long, so it is wrapped in a pipe too.
+            // A list of locations can be very long, so it is wrapped even if the output is piped and has no width.
             let width = if self.locations.len() > 1 { width.min(MAX_PROSE_WIDTH) } else { width };
             FindingFrame { width, ..frame }.locations(
                 &locations,
@@ -48,6 +49,7 @@ impl FindingBlock {
                 out,
             )?;
         } else if let Some(rule) = self.rule {
+            // Without a location, the rule ID takes its place after the arrow.
             frame.locations(rule, &self.context(), None, out)?;
         }
         self.remarks().iter().try_for_each(|it| frame.remark(it, out))
@@ -158,8 +160,10 @@ impl FindingFrame {
         Style::Dim.write_line(&(gap + label + &id), out)
     }
 
+    /// Writes a line such as `= help: …` below a finding, followed by its numbered steps and its commands.
     fn remark(self, remark: &RemarkLine, out: &mut dyn WriteColor) -> io::Result<()> {
         let prefix = format!("{}: ", remark.label);
+        // An `also:` remark lists the locations of other findings. Those after the first are in `commands`.
         if remark.label == ALSO {
             return self.places(&prefix, once(&remark.text).chain(&remark.commands), out);
         }

@@ -89,8 +89,10 @@ fn write_line(text: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<
     writeln!(out, "{}", wrap_to(&format!("Not checked: {text}"), 0, MARGIN, width))
 }
 
-/// Writes two left-aligned columns. A subject that is too long for the first one gets a line of its own.
+/// Writes the "Not checked" table. Each row has a subject, such as `external network proxy`, and says how to get it
+/// checked. A subject that is too long for the first column gets a line of its own.
 fn write_table(topics: &[GapTopic], width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
+    // The first column and its margins may take three fifths of the width.
     let room = (width * 3 / 5).saturating_sub(2 * MARGIN);
     let subjects: Vec<_> = topics.iter().map(|it| it.subject_within(room)).collect();
     let longest = subjects.iter().flatten().map(|it| it.chars().count()).max().unwrap_or(MARGIN);
@@ -115,7 +117,8 @@ pub(super) fn markdown(gaps: &Gaps, main_limit: Option<&str>) -> String {
     paragraphs.collect::<Vec<_>>().concat()
 }
 
-/// Returns all topics as a Markdown list, after an empty line.
+/// Lists all that was not checked in Markdown, after an empty line. Each item says how to get it checked, or why that
+/// failed.
 pub(super) fn markdown_list(gaps: &Gaps) -> String {
     let describe = |topic: &GapTopic| {
         format!(

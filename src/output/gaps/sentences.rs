@@ -84,15 +84,19 @@ fn place(kind: GapKind) -> Place {
     }
 }
 
-/// Returns the one sentence of `check` about what it did not check. It names the inputs among the `gaps` that could not be
-/// read, and among the `limits` the checks that the user asked for and the kinds of external objects. It only counts the
-/// rest, which most repositories have.
+/// Returns the one sentence in which `check` says what it did not check, such as "Not checked: your swarm's external
+/// secrets (use --live) and 3 more inputs (use -v)."
+///
+/// It takes the files that could not be read from `gaps`, and all else from `limits`, which a hook leaves empty. What
+/// most repositories have, such as variables with unknown values, is only counted.
 pub(in crate::output) fn summary(gaps: &Gaps, limits: &Gaps) -> Option<String> {
     let (mut phrases, unnamed) = unread_phrases(gaps, Phrasing::Full);
 
     let mut limits = topics(limits, Coverage::Usual);
+    // The unread files are dealt with above.
     limits.retain(|it| place(it.kind) != Place::Unread);
     limits.sort_by_key(|it| it.kind);
+    // Name each check that the user asked for, with an option or an inventory, and that could not be done.
     let failed_checks = limits.extract_if(.., |it| !it.is_routine());
     phrases.extend(failed_checks.map(|it| it.with_explanation()));
 
@@ -123,7 +127,9 @@ pub(super) fn unread_inputs(gaps: &Gaps) -> Option<String> {
     (!phrases.is_empty()).then(|| format!("Could not read: {}.", phrases.join("; ")))
 }
 
-/// Names the inputs in the repository that are most likely to hide a problem, and returns the number of the others.
+/// Returns phrases such as `stack.yml.j2 (written as a template)` for the inputs in the repository that could not be
+/// read, and the number of further such inputs. Only those that are most likely to hide a problem get a phrase. Minor
+/// ones, such as a file for development, are not even counted.
 fn unread_phrases(gaps: &Gaps, phrasing: Phrasing) -> (Vec<String>, usize) {
     let mut serious = Gaps::default();
     for (kind, gap) in
@@ -133,12 +139,14 @@ fn unread_phrases(gaps: &Gaps, phrasing: Phrasing) -> (Vec<String>, usize) {
     }
 
     let mut topics = topics(&serious, Coverage::Usual);
-    // A file that is known to be deployed matters more than one that only might be.
+    // Among equal weights, a file that is known to be deployed comes before a skipped one, which only might be. Env
+    // files and the files of configs and secrets (`Files`) come last.
     topics.sort_by_key(|it| {
         (it.weight(), it.kind == GapKind::Files, it.kind == GapKind::SkippedFiles)
     });
 
-    // However many other reasons there are, `check` names an unread deploy and a skipped file. Each can be a whole stack.
+    // However many other reasons there are, `check` (`Phrasing::Full`) names a deployed file that was not found, and a
+    // skipped file. Each can be a whole stack.
     let deploy = topics.iter().position(|it| it.has_cause(Gap::DEPLOYED_FILE_NOT_FOUND));
     let skipped = topics.iter().position(|it| it.kind == GapKind::SkippedFiles);
     let is_named = |index: usize| {
@@ -180,7 +188,8 @@ pub(super) fn offline_limits(gaps: &Gaps, main_limit: Option<&str>) -> Option<St
     (!parts.is_empty()).then(|| format!("Not checked: {}.", parts.join("; ")))
 }
 
-/// Names the `gaps` that an option or a setting would close, but not the files that could not be read.
+/// Returns a phrase for each thing that was not checked, except for files that could not be read. Those that an option
+/// would check come first and name it, as in `images (--images)`.
 fn limit_phrases(gaps: &Gaps) -> Vec<String> {
     let mut topics = topics(gaps, Coverage::Usual);
     topics.sort_by_key(|it| it.kind);
@@ -210,6 +219,7 @@ fn limit_phrases(gaps: &Gaps) -> Vec<String> {
 fn swarm_subject(topics: &[GapTopic]) -> Option<String> {
     let has = |kind: GapKind| topics.iter().any(|it| it.kind == kind);
     let mut others = nouns_of(topics, &SWARM_FACTS);
+    // "Placement" already says that the nodes are unknown.
     if has(GapKind::AssumedNodes) && !has(GapKind::Placement) {
         others.insert(0, "your nodes");
     }
@@ -217,6 +227,7 @@ fn swarm_subject(topics: &[GapTopic]) -> Option<String> {
     let Some(external) = external_objects(topics) else {
         return (!others.is_empty()).then(|| join_with_and(&others));
     };
+    // If either part is a list with its own "and", a comma separates the two.
     Some(match others[..] {
         [] => external,
         [only] if nouns_of(topics, &EXTERNAL_OBJECTS).len() == 1 => {

@@ -30,10 +30,13 @@ pub(super) struct GapTopic<'a> {
     coverage: Coverage,
 }
 
-/// Returns the topics, starting with those that are most likely to hide a failure.
+/// Groups the inputs that were not checked into topics, each of which is one entry under "Not checked". Inputs share a
+/// topic if they have the same kind and reason. The topics that are most likely to hide a failure come first.
 pub(super) fn topics(gaps: &Gaps, coverage: Coverage) -> Vec<GapTopic<'_>> {
     let mut groups: BTreeMap<_, Vec<&Gap>> = BTreeMap::new();
+    // Skip the kinds that a finding already reports, such as a removed file.
     for (kind, gap) in gaps.each().filter(|(kind, _)| !kind.is_reported()) {
+        // A guessed stack name on which nothing depends appears only in the fullest list.
         let is_harmless_name = kind == GapKind::StackName && gap.is_minor();
         if !is_harmless_name || coverage == Coverage::AllTopics {
             groups.entry((kind, own_reason(kind, gap))).or_default().push(gap);
@@ -116,8 +119,8 @@ impl GapTopic<'_> {
         (1..=NAMED).rev().map(|most| self.subject(most)).find(|it| it.chars().count() <= room)
     }
 
-    /// Returns the subject with one name, and cuts off the start of that name to fit in `room` columns. A name with
-    /// spaces stays whole, because it can be wrapped.
+    /// Says what was not checked, such as `skipped file deploy/stack.yml`, with only the first name. If that is wider
+    /// than `room` columns, `...` replaces the start of the name.
     pub(super) fn subject_cut_to(&self, room: usize) -> String {
         const ELLIPSIS: &str = "...";
 
@@ -126,8 +129,10 @@ impl GapTopic<'_> {
         let mut names: Vec<String> =
             self.gaps.iter().map(|it| escape_control_chars(&it.name).into()).collect();
         let end: String = names[0].chars().skip(excess + ELLIPSIS.len()).collect();
-        if excess == 0 || end.is_empty() || end.contains(' ') || self.coverage == Coverage::AllNames
-        {
+        // Don't cut if nothing would be left of the name, or if the rest has spaces, at which it can be wrapped.
+        let can_cut = !end.is_empty() && !end.contains(' ');
+        let wants_whole_names = self.coverage == Coverage::AllNames;
+        if excess == 0 || !can_cut || wants_whole_names {
             return whole;
         }
 
@@ -174,11 +179,15 @@ impl GapTopic<'_> {
         }
     }
 
-    /// Names what is unknown in the files with these `names`, if they were read otherwise. After "Not checked", the name
-    /// of a file alone would stand for all of it.
+    /// Returns a phrase such as "the placeholders in stack.yml", for files that were read although something in them
+    /// stays unknown. After "Not checked", their `names` alone would suggest that they were not read at all.
+    ///
+    /// Returns `None` for any other cause.
     fn as_unread_part(&self, names: &str) -> Option<String> {
+        // The most important input stands for all.
         let gap = self.gaps[0];
         Some(match gap.cause.as_deref()? {
+            // Here, the names are the lines of the deploy commands.
             Gap::DEPLOYED_FILE_NOT_FOUND if self.gaps.len() == 1 => {
                 format!("a stack file that was not found (deployed by {names})")
             }
@@ -189,6 +198,7 @@ impl GapTopic<'_> {
                 Some(remedy) => format!("the placeholders in {names} ({remedy})"),
                 None => format!("the placeholders in {names}"),
             },
+            // The file exceeds one of our own limits, so only a part of it was checked.
             cause if gap.limit.is_some() => format!("parts of {names} ({cause})"),
             _ => return None,
         })
@@ -214,8 +224,10 @@ impl GapTopic<'_> {
         self.gaps[0].cause.as_deref() == Some(cause)
     }
 
-    /// Whether it only follows from running without a swarm and the variables of a deploy. Any other limit is a check that
-    /// the user asked for, with an option or an inventory, and that failed.
+    /// Whether these inputs are unchecked in any ordinary run, which has no swarm, no registry and no variables of a
+    /// deploy. The short report mostly just counts them.
+    ///
+    /// Otherwise, the user asked for the check, with an option or an inventory, and it could not be done.
     pub(super) fn is_routine(&self) -> bool {
         match self.kind {
             GapKind::ExternalNetworks

@@ -60,6 +60,8 @@ pub(super) struct Handover {
 }
 
 impl Handover {
+    /// Finds when the old task of one slot stops and its new task runs in a simulated `update`. `track` has the
+    /// intervals in which the tasks of that slot ran.
     pub(super) fn of(update: &Update, track: &Track) -> Self {
         let time_of = |what: Happens| {
             update
@@ -98,7 +100,8 @@ impl Handover {
     }
 }
 
-/// Returns the labels for bars that cover the time until `end`, such as `0s    20s    40s`.
+/// Returns the time axis below bars of this many `columns`, such as `0s    20s    40s`. It runs until `end`, in
+/// milliseconds, and has its labels at the shortest round interval that leaves room for them.
 pub(super) fn time_axis(end: u64, columns: usize) -> String {
     const ROUND_SECONDS: [u64; 13] = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600];
     const MIN_COLUMNS_PER_LABEL: u64 = 10;
@@ -111,6 +114,7 @@ pub(super) fn time_axis(end: u64, columns: usize) -> String {
     for tick in (1..=end / interval).map(|number| number * interval) {
         let column = (tick.saturating_mul(columns as u64) / end) as usize;
         let label = format_duration(tick);
+        // Skip a label that would touch the previous one, or reach beyond the bars.
         if column > axis.len() && column + label.len() <= columns {
             axis = padded(&axis, column) + &label;
         }

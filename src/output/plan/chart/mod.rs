@@ -106,6 +106,8 @@ fn timelines(plan: &Plan, entrances: &InboundRoutes, updates: &[&Update]) -> Vec
 }
 
 impl ChartService {
+    /// Builds the part of the chart for the rolling update of one service: a bar for each of its first tasks, and the
+    /// notes below them.
     fn new(plan: &Plan, entrances: &InboundRoutes, update: &Update) -> Self {
         let tracks = in_order_of_update(update);
 
@@ -115,7 +117,7 @@ impl ChartService {
 
         let notes = [
             (omitted > 0).then(|| format!("and {}", format_count(omitted, "more task"))),
-            // The bars cannot show this, because requests can fail while tasks are running.
+            // The bars cannot show that Traefik sends requests to stopped tasks, because other tasks are running.
             downtime_of(entrances, plan, update)
                 .filter(|it| matches!(it, Downtime::StaleRoutes { .. }))
                 .map(|it| format!("Effect on clients: {it}.")),

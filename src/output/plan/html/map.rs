@@ -163,7 +163,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Adds an arrow to each service that answers a call, or to its missing host.
+    /// Adds the arrows for an address that a service connects to: one to each other service that answers to the host,
+    /// or a broken one to a box for the host if none does.
     fn call(&mut self, call: &'a ShownCall) {
         if call.is_missing() {
             let from = self.service(&call.caller);
@@ -172,7 +173,9 @@ impl<'a> Builder<'a> {
         }
 
         let link = match call.shares_network {
+            // The caller cannot reach a service without a common network. If that is unknown, assume that it can.
             Some(false) => Link::Broken,
+            // The call only collects metrics, so the caller works without it.
             _ if call.is_scrape => Link::Scrape,
             _ => Link::Needed,
         };

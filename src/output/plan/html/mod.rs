@@ -58,7 +58,10 @@ impl SwarmPage {
         include_str!("sections.js"),
     );
 
-    /// Returns the `plan` and the `answer` that the sections need on the page of a diff.
+    /// Returns the JSON from which the HTML page of `diff` draws the simulated deploy. Its key `plan` has the document
+    /// of `plan --format json`, and `answer` the tables and sentences as the terminal words them.
+    ///
+    /// `broken` has the services with an error that a rule has found, and that the simulation cannot see.
     pub(in crate::output) fn data_of_diff(
         plan: &Plan,
         swarm: &SwarmSelection,
@@ -71,13 +74,15 @@ impl SwarmPage {
             SwarmPlan { single_points, broken, entrances, ..SwarmPlan::of_simulation(plan, swarm) };
         let document: Value = serde_json::from_str(&document(&planned)?)?;
         let summary = SwarmSummary::new(&planned);
-        // The table is that of the terminal, which has no order. Only the failures name routes and callers.
+        // Only the failures get the `connections`, to name routes and callers. With them, the table in `summary` would
+        // gain an order of the services, which it lacks in the terminal.
         let scenarios = Scenarios::of(
             &summary,
             &SwarmPlan { connections, ..planned },
             None::<&SwarmSection<()>>,
         );
-        let mut answer = answer(&summary, &scenarios, None, false);
+        let (map, shows_all) = (None, false);
+        let mut answer = answer(&summary, &scenarios, map, shows_all);
         // A diff simulates one stack, without the proxies and the callees that it needs from others.
         answer["scope"] = plan.stack.into();
         Ok(json!({ "plan": document, "answer": answer }))
@@ -226,10 +231,14 @@ fn answer(
     })
 }
 
-/// Returns what the timeline of each update needs to agree with the table of services, by the name of its service: the
-/// `outage` in words, the milliseconds for which it is `down`, and the `waits` that its duration includes.
+/// Returns the texts with which the HTML page describes each rolling update, by the name of its service, so that its
+/// timeline agrees with the table of services.
+///
+/// `outage` is the loss of requests in words, `down_ms` is how long no task answers, and `waits` are the delays that
+/// the duration includes.
 fn update_texts(plan: &Plan, entrances: &InboundRoutes) -> Value {
     let texts = plan.updates.iter().map(|update| {
+        // An update that never ends is reported as such, and not by its outage.
         let outage = downtime_of(entrances, plan, update).filter(|_| !update.never_ends());
         let down = match outage {
             Some(Downtime::Whole(length)) => length,

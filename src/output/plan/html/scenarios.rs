@@ -104,8 +104,11 @@ impl TaskCount {
 }
 
 impl<'a> Scenarios<'a> {
-    /// Describes the failure of `--down` or `--drain`, or else all that the plan simulates. `planned` is the plan of the
-    /// `swarm`, and can know more about its connections. A failure only gets headings if there is a `section`.
+    /// Describes each node failure that the reader of the HTML page can choose: that of `--down` or `--drain`, or else
+    /// all that the plan simulates.
+    ///
+    /// `planned` is the plan of the `swarm`, but can know more about its connections. With the swarm's `section` of the
+    /// report, each failure also gets a verdict of its own. The page of `diff` has no such section.
     pub(super) fn of<T>(
         swarm: &SwarmSummary<'a>,
         planned: &SwarmPlan<'a>,
@@ -117,6 +120,7 @@ impl<'a> Scenarios<'a> {
         let mut scenarios: Vec<_> = failures.iter().map(|it| writer.scenario(it)).collect();
 
         if let Some(section) = section.filter(|_| !planned.failure_statuses.is_empty()) {
+            // Word each verdict as if the user had asked about this failure with `--down`.
             let mut asked = plan.clone();
             let judged = failures.iter().zip(planned.failure_statuses);
             for (scenario, (failure, status)) in scenarios.iter_mut().zip(judged) {
@@ -170,6 +174,8 @@ impl<'s, 'a> ScenarioWriter<'s, 'a> {
         }
     }
 
+    /// Collects what the HTML page shows when its reader chooses this `failure` of nodes. Its `hits` are the services
+    /// that have tasks on the lost nodes.
     fn scenario(&self, failure: &'a Failure) -> Scenario<'a> {
         let planned = &self.planned;
         let plan = planned.plan;
@@ -185,6 +191,8 @@ impl<'s, 'a> ScenarioWriter<'s, 'a> {
             let cells = cells_after(planned, self.rows.get(&hit.service)?, failure);
             Some((name(hit.service), cells.iter().map(cell_json).collect()))
         });
+        // The plan has these services elsewhere, but they might really be on the lost nodes. Only a few are described,
+        // so start with those that would not recover.
         let mut possible = Vec::from_iter(&text.effect.possible);
         possible.sort_by_key(|(_, it)| !it.is_at_risk());
         let described = possible.iter().take(MAX_POSSIBLE).map(|&(service, guessed)| {
@@ -194,6 +202,7 @@ impl<'s, 'a> ScenarioWriter<'s, 'a> {
             Lost::Asked { drain, .. } => &drain[..],
             _ => &[],
         };
+        // The page needs this list to show one stack of several. `stacks` is empty if there is only one.
         let callers =
             if planned.stacks.is_empty() { Vec::new() } else { self.costs.other_callers(&text) };
 

@@ -139,7 +139,7 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
         )?;
     }
 
-    explain(&listed_failures, page)?;
+    write_arrow_legend(&listed_failures, page)?;
     write_reasons(plan, &listed_failures, page)?;
     write_rebalance_advice(plan, planned.selection, &listed_failures, page)?;
     zone_hint(plan).map_or(Ok(()), |hint| page.line(0, &hint))
@@ -171,6 +171,7 @@ fn narrow_table(plan: &Plan, rows: &[(String, &FailureRow)], services: &[usize])
     for (name, line) in rows.iter().take(MOST) {
         let mut affected: Vec<_> =
             services.iter().zip(&line.cells).filter(|(_, it)| it.is_affected).collect();
+        // A cell has a status if the service does not fully recover. Name those services first.
         affected.sort_by_key(|(_, it)| it.status.is_none());
         let items: Vec<_> = affected
             .iter()
@@ -220,8 +221,10 @@ pub(in crate::output::plan) fn failures(planned: &SwarmPlan) -> Option<ColumnTab
     (!rows.is_empty()).then(|| wide_table(planned, &rows, services))
 }
 
-/// Explains the arrows in the table, using one of its cells as the example.
-fn explain(listed_failures: &[&Failure], page: &mut TerminalPage) -> io::Result<()> {
+/// Explains a cell such as `2 → 4` in the table of failures, using the first such cell as the example. Writes nothing
+/// if there is none.
+fn write_arrow_legend(listed_failures: &[&Failure], page: &mut TerminalPage) -> io::Result<()> {
+    // A cell has an arrow if replacements raise the number of tasks. `back_after` is how long that takes.
     let mut hits =
         listed_failures.iter().flat_map(|it| &it.hits).filter(|it| it.at_once != it.after);
     let Some((hit, back)) = hits.find_map(|it| Some((it, it.back_after?))) else {

@@ -105,12 +105,14 @@ fn part_of(part: &str, total: &str) -> String {
     format!("{} of {total}", if is_same { number } else { part })
 }
 
-/// Warns about nodes whose tasks' limits exceed their resources.
+/// Warns about each node on which the CPU or memory limits of the tasks add up to more than the node has.
 fn write_limits(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     for (node, load) in plan.cluster.nodes.iter().zip(&plan.loads).take(SHOWN) {
-        let over = |what: &str, it: Share, words: fn(i64, i64) -> String| {
-            let total = it.total.filter(|total| *total > 0 && it.limit > *total)?;
-            Some(format!("{}{what}, but it has {}", words(it.limit, total), words(total, it.limit)))
+        // `amount` formats its first argument, in a unit that is small enough to tell it from the second.
+        let over = |what: &str, share: Share, amount: fn(i64, i64) -> String| {
+            let limit = share.limit;
+            let total = share.total.filter(|total| *total > 0 && limit > *total)?;
+            Some(format!("{}{what}, but it has {}", amount(limit, total), amount(total, limit)))
         };
         let parts = [
             over(" CPUs", load.cpus, |it, _| format_cpus(it)),
@@ -152,6 +154,8 @@ fn write_busy_managers(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
 
 /// Explains the placement of each service.
 fn write_reasons(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
+    const MAX_NAME_WIDTH: usize = 30;
+
     let mut rows = Vec::new();
     for service in &plan.services {
         let Some(why) = wording::why(plan, service) else { continue };
@@ -163,7 +167,8 @@ fn write_reasons(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
 
     page.blank()?;
     page.title("Reasons for the placement:")?;
-    page.items(0, &rows, 30)?;
+    page.items(0, &rows, MAX_NAME_WIDTH)?;
+    // Say how Swarm chooses among suitable nodes, unless there is only one node.
     if plan.cluster.nodes.len() > 1 { page.line(0, wording::RULE) } else { Ok(()) }
 }
 

@@ -192,8 +192,10 @@ struct Order<'a> {
     remedies: Vec<String>,
 }
 
-/// Writes the document of one swarm. It has the result on the assumed nodes, and says that they are assumed.
+/// Writes the output of `plan --format json` for one swarm.
 pub(super) fn write(planned: &SwarmPlan, out: &mut dyn WriteColor) -> io::Result<()> {
+    // Without an inventory, the simulation assumes some nodes. Other reports can hide the result on those, but JSON
+    // always has it, and sets `assumed_nodes`.
     let verdict = wording::verdict(&planned.showing_nodes());
     let document = Document {
         connections: planned.connections,
@@ -244,11 +246,14 @@ impl Serialize for PlanJson<'_> {
     }
 }
 
+/// Describes a better and a worse order in which Docker might deploy the services, which leave different numbers of
+/// tasks pending. Returns `None` if the plan has found no such difference.
 fn order<'a>(planned: &SwarmPlan<'a>) -> Option<Order<'a>> {
     let plan = planned.plan;
     let order = plan.order.as_ref()?;
     let names = |them: &[usize]| them.iter().map(|it| plan.services[*it].name).collect();
 
+    // The remedies are worded for the first service that has pending tasks in the worse order.
     let waiting = order.waiting.first().map_or(0, |(service, _)| *service);
     Some(Order {
         better: names(&order.better),

@@ -228,6 +228,8 @@ pub(super) fn services<'p>(plan: &'p Plan) -> Vec<ServiceJson<'p>> {
     plan.services.iter().map(service).collect()
 }
 
+/// Converts the reasons for the placement of a service to JSON: which nodes are eligible, what excludes the others, and
+/// how preferences and full nodes divide its tasks.
 fn why<'p>(plan: &'p Plan, service: &plan::Service, why: &'p plan::Why) -> Why<'p> {
     let names = |them: &[u32]| them.iter().map(|it| plan.node(*it)).collect();
     Why {

@@ -61,6 +61,8 @@ struct Requests {
     text: Option<String>,
 }
 
+/// Describes how requests reach a service, and for how long they fail during its `update`. Returns `None` if the update
+/// cannot finish, or if no way to the service from the outside is known.
 fn requests(plan: &Plan, entrances: &InboundRoutes, update: &plan::Update) -> Option<Requests> {
     let entrance = entrances.of(plan.services[update.service].spec);
     let way = match entrance.way {

@@ -22,7 +22,8 @@ pub(in crate::output::plan) struct SpreadFallback {
 }
 
 impl SpreadFallback {
-    /// Describes the `update` of a service. It offers scaling only if removing a replica loses no data.
+    /// Builds the warning for a service whose tasks `docker service update --force` may leave on too few nodes. If
+    /// possible, it offers to scale the service up and back down instead.
     pub(in crate::output::plan) fn new(
         plan: &Plan,
         swarm: &SwarmSelection,
@@ -34,6 +35,8 @@ impl SpreadFallback {
             format!("`--force` may not spread {name}, because Swarm still counts the old tasks.");
         let scaling =
             SuggestedAction::ScaleDown(Workload::of_spec(service.spec, &SharedPaths::default()));
+        // There is no number of replicas if scaling would not spread the tasks, as when the extra ones don't fit. Nor
+        // is scaling offered if removing a replica could lose data.
         let Some(more) = update.scale_up_to.and_then(|it| scaling.if_harmless(it)) else {
             let tasks = SuggestedCommand::docker(swarm, "service ps").argument(name);
             return Self {

@@ -60,8 +60,11 @@ impl MaintenanceReport<'_> {
         }
     }
 
+    /// Returns the end of the report: the rejected stacks, what was not checked, and the verdict, which is that of the
+    /// worst swarm.
     fn conclusion(&self) -> Conclusion {
         let results = self.swarms.labelled().map(|(labels, swarm)| {
+            // With several swarms, the verdict must name the stacks that it is about. With one, it can count them.
             let subject = if self.swarms.needs_names() {
                 VerdictSubject::Stacks(labels.to_vec())
             } else {
@@ -74,6 +77,7 @@ impl MaintenanceReport<'_> {
         let mut gaps: Gaps = self.swarms.contents().map(|it| &it.gaps).collect();
         gaps.remove(GapKind::Images);
         Conclusion {
+            // Show only the first error of each stack that Docker rejects, and no other findings.
             findings: self.swarms.findings(false, |_| Vec::new()),
             closing: Vec::from_iter(self.swarms.check_advice()),
             main_limit: None,
@@ -242,12 +246,14 @@ fn moved_services<'a>(plan: &'a Plan, maintenance: &Maintenance) -> Vec<Moved<'a
     moved
 }
 
-/// Returns the commands that spread the tasks of uneven services again, and what to do where they may not.
+/// Returns a `docker service update --force` for each service that ends the maintenance on fewer nodes than before, to
+/// spread its tasks again. It also returns advice for those that this command may not spread.
 fn spread_commands(
     plan: &Plan,
     swarm: &SwarmSelection,
     maintenance: &Maintenance,
 ) -> (Vec<String>, Vec<SpreadFallback>) {
+    // Spreading restarts the service. Don't suggest that if it has a cost, such as leaving data behind on a node.
     let harmless = maintenance.uneven.iter().filter_map(|&index| {
         let moves: Vec<_> =
             maintenance.steps.iter().flat_map(|it| it.drain.moves_of(index)).cloned().collect();
@@ -376,6 +382,7 @@ fn unready_nodes(plan: &Plan, maintenance: &Maintenance) -> Vec<String> {
 /// Returns the notes on the leader and on autolock.
 fn manager_notes(plan: &Plan, swarm: &SwarmSelection, managers: ManagerFacts) -> Vec<String> {
     let mut notes = Vec::new();
+    // Rebooting the leader last causes only one election. If the leader is known, the steps are already in that order.
     if managers.leader.is_none() && plan.quorum.reachable.len() > 1 {
         notes.push(format!(
             "Reboot the leader last. Find it with `{}`, or use --live.",

@@ -161,7 +161,11 @@ pub(super) fn set_availability(
     update.argument(known_as(plan, node))
 }
 
-/// Returns the services that call one which is down until the node is back. Their new tasks may not start before that.
+/// Returns the services that call one which has no task while a node is drained. Their new tasks may not start until
+/// the node is back.
+///
+/// `services` are those on that node. Each has `at_once` tasks right after the drain, and `drained` once the
+/// replacements run.
 fn callers_of_down_services<'a>(
     services: &[Effect],
     dependents: &Dependents<'a>,
@@ -172,9 +176,11 @@ fn callers_of_down_services<'a>(
     let mut blocked = BTreeSet::new();
     while let Some(callee) = down.pop() {
         for caller in dependents.callers.get(callee).into_iter().flatten() {
+            // A caller that only collects metrics works without its target.
             let is_new = !caller.is_scrape && blocked.insert(caller.name);
             let has_no_old_task =
                 services.iter().any(|it| it.service == caller.name && it.at_once == 0);
+            // Such a caller may be down too, which blocks its own callers.
             if is_new && has_no_old_task {
                 down.push(caller.name);
             }
@@ -201,7 +207,8 @@ fn task_counts_clause(
     (!counts.is_empty()).then(|| format!("`{list}` shows {}", join_with_and(&counts)))
 }
 
-/// Returns the action that reboots a node, which may be done if the node `is_drained` already.
+/// Returns the instruction to reboot a node and wait for its return. If the node `is_drained` already, the user may be
+/// halfway through a maintenance, and may have rebooted it.
 fn reboot(
     plan: &Plan,
     swarm: &SwarmSelection,
@@ -225,7 +232,8 @@ fn reboot(
     ))
 }
 
-/// Says what the reboot of a node does to the quorum. Returns `None` for a worker whose reboot has no `loss`.
+/// Says what the reboot of a node does to the managers' quorum. `loss` is set if the swarm has no quorum during that
+/// reboot. Returns `None` for a worker in a swarm that keeps it.
 fn quorum_sentence(plan: &Plan, node: u32, loss: Option<&ActionCost>) -> Option<String> {
     match loss {
         None if plan.quorum.managers.contains(&node) => {
