@@ -7,9 +7,6 @@ use clap::{Args, ValueEnum};
 use swarm_plan_core::value::client::DockerClient;
 use swarm_plan_lint::deploy_tools::{DeployFlags, ResolveImage};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
-use swarm_plan_lint::rules::framework::rule;
-
-use crate::output::{self, ReportFormat};
 
 /// The global options.
 #[derive(Clone, Debug, Args)]
@@ -117,91 +114,10 @@ pub(super) enum ColorArg {
     Never,
 }
 
-#[derive(Clone, Copy, Debug, ValueEnum)]
-pub(super) enum FindingsFormat {
-    /// Source excerpts with suggested fixes
-    Human,
-    /// One line for each finding
-    Short,
-    /// JSON (see `swarm-plan schema check`)
-    Json,
-    /// SARIF 2.1.0, for code scanning
-    Sarif,
-    /// Annotations for GitHub Actions
-    Github,
-    /// A code quality report for GitLab
-    Gitlab,
-    /// `JUnit` XML
-    Junit,
-    /// Checkstyle XML
-    Checkstyle,
-    /// Markdown, for a pull request comment
-    Markdown,
-}
-
-impl From<FindingsFormat> for ReportFormat {
-    fn from(it: FindingsFormat) -> Self {
-        match it {
-            FindingsFormat::Human => Self::Human,
-            FindingsFormat::Short => Self::Short,
-            FindingsFormat::Json => Self::Json,
-            FindingsFormat::Sarif => Self::Sarif,
-            FindingsFormat::Github => Self::Github,
-            FindingsFormat::Gitlab => Self::Gitlab,
-            FindingsFormat::Junit => Self::Junit,
-            FindingsFormat::Checkstyle => Self::Checkstyle,
-            FindingsFormat::Markdown => Self::Markdown,
-        }
-    }
-}
-
-#[derive(Clone, Copy, Debug, ValueEnum)]
-pub(super) enum PlanFormatArg {
-    /// Text for a terminal
-    Human,
-    /// JSON (see `swarm-plan schema`)
-    Json,
-    /// Markdown, for a pull request
-    Markdown,
-    /// An interactive HTML page
-    Html,
-}
-
-impl From<PlanFormatArg> for output::PlanFormat {
-    fn from(it: PlanFormatArg) -> Self {
-        match it {
-            PlanFormatArg::Human => Self::Human,
-            PlanFormatArg::Json => Self::Json,
-            PlanFormatArg::Markdown => Self::Markdown,
-            PlanFormatArg::Html => Self::Html,
-        }
-    }
-}
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(super) enum ListFormat {
     Human,
     Json,
-}
-
-#[derive(Clone, Copy, Debug, ValueEnum)]
-pub(super) enum PresetArg {
-    /// Problems that matter in every stack
-    Default,
-    /// Also best practices that many stacks do not follow
-    Pedantic,
-    /// Also style rules and less certain heuristics
-    All,
-}
-
-impl From<PresetArg> for rule::Preset {
-    fn from(it: PresetArg) -> Self {
-        match it {
-            PresetArg::Default => Self::Default,
-            PresetArg::Pedantic => Self::Pedantic,
-            PresetArg::All => Self::All,
-        }
-    }
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]

@@ -4,8 +4,9 @@ use swarm_plan_core::cluster::Cluster;
 use swarm_plan_core::cluster::drift::drift;
 use swarm_plan_core::hidden::{self, Redactions};
 use swarm_plan_core::source::{SourceId, Sources};
+use swarm_plan_lint::rules::framework::rule::Preset;
 
-use crate::cli::args::{FindingsFormat, GlobalArgs, PresetArg, SeverityArg};
+use crate::cli::args::{GlobalArgs, SeverityArg};
 use crate::cli::error::{Error, path_for_display};
 use crate::cli::live;
 use crate::cli::nodes_export::{self, NodesExport};
@@ -13,7 +14,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::project::OpenProjects;
 use crate::cli::swarm_args::Compared;
 use crate::cli::terminal::{self, Terminal};
-use crate::output::{self, CheckOptions, CheckReport, ReportFormat, ReportedStack};
+use crate::output::{self, CheckFormat, CheckOptions, CheckReport, ReportedStack};
 use crate::review::stack_diagnostics::StackDiagnostics;
 use crate::review::text::{join_at_most, wrap_to};
 use crate::review::verdict;
@@ -56,10 +57,10 @@ pub(super) struct NodesCheck {
     pub live: Compared,
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
-    pub format: FindingsFormat,
+    pub format: CheckFormat,
     /// Set of rules to enable. The settings can override individual rules
     #[arg(long, value_name = "PRESET")]
-    pub preset: Option<PresetArg>,
+    pub preset: Option<Preset>,
     /// Exit with code 1 if a finding has at least this severity. Defaults to `error`
     #[arg(long, value_name = "SEVERITY")]
     pub fail_on: Option<SeverityArg>,
@@ -150,7 +151,7 @@ fn check(
         let absolute = std::path::absolute(&file)?;
         let mut levels = settings.as_ref().map_or_default(|it| it.levels(&[absolute]));
         if let Some(preset) = args.preset {
-            levels.preset = preset.into();
+            levels.preset = preset;
         }
 
         let mut inventory = CheckedInventory::read(file, levels, swarm.as_deref())?;
@@ -161,7 +162,7 @@ fn check(
     }
 
     let verdict = verdict::of_command(&entries(&all), Policy::of_check(fail_on));
-    let format = ReportFormat::from(args.format);
+    let format = args.format;
     // `--quiet` omits a passing report, but a program that reads a format such as JSON still needs its document.
     if !global.quiet || verdict.fails() || format.is_document() {
         write_all(&all, format, &folder, fail_on, global, terminal)?;
@@ -214,7 +215,7 @@ impl CheckedInventory {
 /// Writes one report for each inventory, or a combined report if the format is machine-readable.
 fn write_all(
     all: &[CheckedInventory],
-    format: ReportFormat,
+    format: CheckFormat,
     folder: &Path,
     fail_on: Severity,
     global: &GlobalArgs,
@@ -222,7 +223,7 @@ fn write_all(
 ) -> Result<(), Error> {
     let options = CheckOptions { folder, width: terminal.width(), ..CheckOptions::default() };
     let report_of = |inventories| report(inventories, fail_on, options);
-    if format != ReportFormat::Human {
+    if format != CheckFormat::Human {
         return Ok(format.print(&report_of(all), terminal.out())?);
     }
 
@@ -276,7 +277,7 @@ fn write_text(
         let line = format!("Nodes: {}", join_at_most(&names, MAX_NAMED, "and"));
         writeln!(terminal.text(), "{}\n", wrap_to(&line, 0, 2, report.options.width))?;
     }
-    Ok(ReportFormat::Human.print(report, terminal.text())?)
+    Ok(CheckFormat::Human.print(report, terminal.text())?)
 }
 
 /// Returns whether a rule checks the inventory.

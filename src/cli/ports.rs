@@ -24,7 +24,8 @@ use crate::cli::terminal::{self, Terminal};
 use crate::cli::{check, choose, refusal, running_stacks, swarm};
 use crate::output::finding::{FindingBlock, group_by_remedy};
 use crate::output::{
-    self, PortFindings, PortsNodes, PortsReport, Rejection, SwarmPorts, SwarmSection, Swarms,
+    self, Firewall, PortFindings, PortsFormat, PortsNodes, PortsReport, Rejection, SwarmPorts,
+    SwarmSection, Swarms,
 };
 use crate::review::planned::{PlannedSwarm, chosen_labels, telling_file};
 use crate::review::port_peers::{Clients, Peers};
@@ -49,7 +50,7 @@ pub(super) struct Arguments {
     pub format: PortsFormat,
     /// Print firewall rules instead of the list of ports
     #[arg(long = "as", value_name = "FIREWALL", conflicts_with = "format")]
-    pub rules: Option<FirewallArg>,
+    pub rules: Option<Firewall>,
     /// Allow only these clients to reach published ports, such as `203.0.113.0/24`. Defaults to each port's `from` in the inventory, or else to everyone
     #[arg(long, value_name = "NETWORK", value_delimiter = ',', requires = "rules")]
     pub clients: Vec<String>,
@@ -69,55 +70,6 @@ pub(super) enum Section {
     Notes,
     /// Every section; `notes` is the only one
     All,
-}
-
-#[derive(Clone, Copy, Debug, ValueEnum)]
-pub(super) enum PortsFormat {
-    /// Text for a terminal
-    Human,
-    /// JSON, with the schema `ports`
-    Json,
-    /// Markdown, for a pull request or a wiki
-    Markdown,
-}
-
-impl From<PortsFormat> for output::PortsFormat {
-    fn from(it: PortsFormat) -> Self {
-        match it {
-            PortsFormat::Human => Self::Human,
-            PortsFormat::Json => Self::Json,
-            PortsFormat::Markdown => Self::Markdown,
-        }
-    }
-}
-
-#[derive(Clone, Copy, Debug, ValueEnum)]
-pub(super) enum FirewallArg {
-    /// A script for each node: the ports between nodes
-    Ufw,
-    /// A table for each node: the ports between nodes, and published ones
-    Nftables,
-    /// A script for each node: the ports between nodes
-    Firewalld,
-    /// A script for each node: published ports, which `ufw` and `firewalld` cannot block
-    DockerUser,
-    /// Security groups
-    TerraformAws,
-    /// Firewalls of Hetzner Cloud
-    TerraformHetzner,
-}
-
-impl From<FirewallArg> for output::Firewall {
-    fn from(it: FirewallArg) -> Self {
-        match it {
-            FirewallArg::Ufw => Self::Ufw,
-            FirewallArg::Nftables => Self::Nftables,
-            FirewallArg::Firewalld => Self::Firewalld,
-            FirewallArg::DockerUser => Self::DockerUser,
-            FirewallArg::TerraformAws => Self::TerraformAws,
-            FirewallArg::TerraformHetzner => Self::TerraformHetzner,
-        }
-    }
 }
 
 /// Lists the ports of each swarm, or with `--as` writes the rules of a firewall.
@@ -385,9 +337,9 @@ fn write_ports_report(
     };
 
     let succeeds = report.status() != DeployStatus::Fails;
-    match output::PortsFormat::from(args.format) {
-        output::PortsFormat::Human if global.quiet && succeeds => {}
-        format @ output::PortsFormat::Human => report.write(format, terminal.text())?,
+    match args.format {
+        PortsFormat::Human if global.quiet && succeeds => {}
+        format @ PortsFormat::Human => report.write(format, terminal.text())?,
         format => report.write(format, terminal.out())?,
     }
     Ok(succeeds)
@@ -398,7 +350,7 @@ fn write_ports_report(
 ///
 /// Returns `false`, and writes no rules, if Docker rejects a stack or there is a problem with its ports.
 fn write_rules(
-    firewall: FirewallArg,
+    firewall: Firewall,
     swarms: Vec<SwarmDeploys>,
     mut exposed: Vec<ExposedPort>,
     args: &Arguments,
@@ -437,7 +389,7 @@ fn write_rules(
     let objections = PortFindings(exposed);
     objections.join_ranges(&mut matrix);
 
-    print_rules(firewall.into(), &matrix, &objections, args, terminal)?;
+    print_rules(firewall, &matrix, &objections, args, terminal)?;
     Ok(true)
 }
 

@@ -30,7 +30,7 @@ use crate::cli::error::Error;
 use crate::cli::settings_entry::SettingsEntry;
 use crate::cli::terminal;
 use crate::cli::verdicts::supplied;
-use crate::output::{CheckOptions, ReportFormat};
+use crate::output::{CheckFormat, CheckOptions};
 use crate::review::mask;
 use crate::review::stack_diagnostics::StackDiagnostics;
 
@@ -551,7 +551,7 @@ fn report_mistakes(
     let file = StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &findings) };
     let report = supplied::report(&[file], CheckOptions::default());
     let mut out = terminal::errors(global.color);
-    ReportFormat::Human.print(&report, &mut *out)?;
+    CheckFormat::Human.print(&report, &mut *out)?;
     Ok(())
 }
 

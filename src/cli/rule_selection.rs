@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use clap::Args;
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
+use swarm_plan_lint::rules::framework::rule::Preset;
 use swarm_plan_project::deploy::StackDeploy;
 
-use crate::cli::args::PresetArg;
 use crate::cli::error::Error;
 use crate::cli::rule_groups;
 use crate::cli::rules::unknown;
@@ -26,7 +26,7 @@ pub(super) struct RuleOptions {
     pub ignore: Vec<String>,
     /// Set of rules to enable. The settings can override individual rules
     #[arg(long, value_name = "PRESET")]
-    pub preset: Option<PresetArg>,
+    pub preset: Option<Preset>,
 }
 
 impl RuleOptions {
@@ -67,7 +67,7 @@ impl RuleOptions {
             let ignored =
                 if deploy.swarm.wrong_swarm.is_some() { &ignored_on_wrong_swarm } else { &ignored };
             let levels = &mut deploy.options.levels;
-            levels.preset = self.preset.map_or(levels.preset, Into::into);
+            levels.preset = self.preset.unwrap_or(levels.preset);
             levels.choose(selected.as_ref(), ignored);
         }
         Ok(())

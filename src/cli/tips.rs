@@ -8,7 +8,7 @@ use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 use swarm_plan_lint::rules;
 use swarm_plan_project::repository::disk;
 
-use crate::cli::ports::FirewallArg;
+use crate::output::Firewall;
 
 /// The commands that take stack files with `-c` only.
 const LOADING: [&str; 4] = ["config", "plan", "ports", "specs"];
@@ -222,7 +222,7 @@ pub(super) fn for_value(command: &str, option: &str, value: &str) -> Option<Stri
             "`--check` needs a file saved by `diff --output`; to fail on any change, use `--exit-code`"
                 .to_owned()
         }
-        ("ports", "--format", _) if FirewallArg::from_str(value, false).is_ok() => {
+        ("ports", "--format", _) if Firewall::from_str(value, false).is_ok() => {
             format!("`--as {value}` writes the rules for this firewall")
         }
         ("ports", "--as", "human" | "json" | "markdown") => {

@@ -52,7 +52,7 @@ pub use crate::review::stack_diagnostics::StackDiagnostics;
 pub(crate) use check::RerunArgs;
 pub use check::view::{CheckFormat, CheckView};
 pub(crate) use check::{
-    CheckOptions, CheckReport, CheckScope, ReportFormat, ReportedDeploy, ReportedStack, Secrets,
+    CheckOptions, CheckReport, CheckScope, ReportedDeploy, ReportedStack, Secrets,
 };
 pub(crate) use convert::ConversionReport;
 pub(crate) use diagnosis::{TaskLog, WatchDetails, abbreviated, has_log};

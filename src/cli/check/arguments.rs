@@ -8,13 +8,14 @@ use swarm_plan_project::deploy;
 use swarm_plan_project::repository::discovery::root_of;
 use swarm_plan_project::repository::disk::{Checkout, Disk, history};
 
-use crate::cli::args::{DeployWords, FindingsFormat, GlobalArgs, SeverityArg, StackArgs};
+use crate::cli::args::{DeployWords, GlobalArgs, SeverityArg, StackArgs};
 use crate::cli::check::push::Push;
 use crate::cli::choose;
 use crate::cli::error::Error;
 use crate::cli::project::OpenProjects;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::LiveArgs;
+use crate::output::CheckFormat;
 
 #[derive(Clone, Debug, Args)]
 #[command(group = clap::ArgGroup::new("fixing").multiple(true))]
@@ -52,7 +53,7 @@ pub(in crate::cli) struct Arguments {
     pub show: Vec<CheckSection>,
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
-    pub format: FindingsFormat,
+    pub format: CheckFormat,
     /// Apply safe fixes. When reading from standard input, print the fixed file
     #[arg(long, group = "fixing")]
     pub fix: bool,

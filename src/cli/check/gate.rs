@@ -19,7 +19,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::terminal::{self, Terminal};
 use crate::cli::verdicts::gate;
 use crate::cli::write;
-use crate::output::{CheckOptions, CheckReport, GateReport, ReportFormat};
+use crate::output::{CheckFormat, CheckOptions, CheckReport, GateReport};
 
 /// Adds the result of `diff` to a report. That command builds on this one, so the caller provides it.
 pub(in crate::cli) type AddDiffToReport =
@@ -107,9 +107,9 @@ impl<'a> CiGate<'a> {
     /// Saves the findings in each format that a CI system reads.
     fn save_annotations(&self, checked: &CheckReport) -> Result<(), Error> {
         for (name, format) in [
-            ("annotations.txt", ReportFormat::Github),
-            ("gl-code-quality-report.json", ReportFormat::Gitlab),
-            ("swarm-plan.xml", ReportFormat::Junit),
+            ("annotations.txt", CheckFormat::Github),
+            ("gl-code-quality-report.json", CheckFormat::Gitlab),
+            ("swarm-plan.xml", CheckFormat::Junit),
         ] {
             let mut text = NoColor::new(Vec::new());
             format.print(checked, &mut text)?;

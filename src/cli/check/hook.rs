@@ -13,13 +13,13 @@ use swarm_plan_project::repository::disk::{
     Checkout, Disk, ask_git, has_many_files, history, touched,
 };
 
-use crate::cli::args::FindingsFormat;
 use crate::cli::check::arguments::{Arguments, NewSince};
 use crate::cli::check::pre_commit::{self, BatchPosition, PreCommitRun};
 use crate::cli::check::push::{Push, PushHook, variable};
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;
+use crate::output::CheckFormat;
 use crate::output::escape_control_chars;
 use crate::review::text::join_abbreviated;
 
@@ -93,7 +93,7 @@ fn check_each(
     terminal: &mut Terminal,
     check: impl Fn(Push, &mut Terminal) -> Result<Outcome, Error>,
 ) -> Result<Outcome, Error> {
-    let names_branches = pushes.len() > 1 && matches!(args.format, FindingsFormat::Human);
+    let names_branches = pushes.len() > 1 && matches!(args.format, CheckFormat::Human);
     let mut worst = Outcome::Clean;
     let mut failed = Vec::new();
     for push in pushes {

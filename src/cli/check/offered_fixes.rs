@@ -20,7 +20,7 @@ use swarm_plan_project::repository::phase::Phase;
 use crate::cli::check::arguments::Arguments;
 use crate::cli::check::checked_stack::CheckedStack;
 use crate::cli::write;
-use crate::output::{CheckOptions, ReportFormat};
+use crate::output::{CheckFormat, CheckOptions};
 
 /// Tells a finding from the others of its stack, both in the report and in a trial.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -51,7 +51,7 @@ pub(super) fn keep_sound(
     least_fixed: Severity,
 ) -> bool {
     let _phase = Phase::start("trying the fixes");
-    let format = ReportFormat::from(args.format);
+    let format = args.format;
 
     // A trial takes as long as a check, so first drop the fixes that the report would not mention.
     for stack in &mut *checked {
@@ -67,7 +67,7 @@ pub(super) fn keep_sound(
         RepositoryFixer::new(stacks.chosen.iter().chain(&stacks.others), stacks.workspace.clone())
             .knowing(reported.filter(|(index, _)| *index < stacks.chosen.len()));
     // The command that a text report suggests has the options that fix all findings which it lists.
-    let least_fixed = if format == ReportFormat::Human { Severity::Hint } else { least_fixed };
+    let least_fixed = if format == CheckFormat::Human { Severity::Hint } else { least_fixed };
     let try_fixes = |stack: &mut CheckedStack| {
         // A fix that is not among these has failed its trial or was not tried, and is removed.
         let sound = try_offered_fixes(stack, stacks, &fixer, least_fixed).unwrap_or_default();
@@ -80,7 +80,7 @@ pub(super) fn keep_sound(
 
     let (mut with_unsafe_fixes, mut to_try): (Vec<_>, Vec<_>) =
         checked.iter_mut().partition(|it| count_unsafe_fixes(it) > 0);
-    let tries_all = format != ReportFormat::Human
+    let tries_all = format != CheckFormat::Human
         || options.shows_all
         || with_unsafe_fixes.len() <= MAX_STACKS_TO_REVIEW;
     if !tries_all {
@@ -131,10 +131,10 @@ fn has_unsafe_fix(finding: &Finding) -> bool {
 }
 
 /// Whether a report in this format offers the fix of a finding.
-fn is_offered(finding: &Finding, format: ReportFormat, options: CheckOptions) -> bool {
+fn is_offered(finding: &Finding, format: CheckFormat, options: CheckOptions) -> bool {
     match format {
-        ReportFormat::Json | ReportFormat::Sarif => true,
-        ReportFormat::Human => options.again.is_some() && finding.severity >= options.least,
+        CheckFormat::Json | CheckFormat::Sarif => true,
+        CheckFormat::Human => options.again.is_some() && finding.severity >= options.least,
         _ => false,
     }
 }

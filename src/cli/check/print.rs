@@ -24,15 +24,13 @@ use crate::cli::check::{corrections, repeated_options};
 use crate::cli::error::Error;
 use crate::cli::statistics;
 use crate::cli::terminal::{self, Terminal};
-use crate::output::{
-    CheckOptions, CheckReport, CheckScope, ReportFormat, ReportedStack, RerunArgs,
-};
+use crate::output::{CheckFormat, CheckOptions, CheckReport, CheckScope, ReportedStack, RerunArgs};
 
 /// Decides whether, where and how the findings are printed.
 pub(super) struct CheckPrinter<'a> {
     args: &'a Arguments,
     global: &'a GlobalArgs,
-    format: ReportFormat,
+    format: CheckFormat,
     levels: SeverityThresholds,
     /// The absolute current directory.
     directory: PathBuf,
@@ -63,7 +61,7 @@ impl<'a> CheckPrinter<'a> {
         Ok(Self {
             args,
             global,
-            format: args.format.into(),
+            format: args.format,
             levels,
             below_root: relative_to_root(&directory),
             directory,
@@ -162,7 +160,7 @@ impl<'a> CheckPrinter<'a> {
     }
 
     fn is_for_people(&self) -> bool {
-        self.format == ReportFormat::Human
+        self.format == CheckFormat::Human
     }
 
     /// Returns the value that the formats print.

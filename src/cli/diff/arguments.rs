@@ -13,7 +13,7 @@ use crate::cli::args::{self, GlobalArgs};
 use crate::cli::check;
 use crate::cli::rule_selection::RuleOptions;
 use crate::cli::swarm_args::LiveArgs;
-use crate::output::{ReportOptions, View, WIDTH};
+use crate::output::{CheckFormat, PlanFormat, ReportOptions, View, WIDTH};
 use crate::review::order::OrderSections;
 
 #[derive(Debug, Args)]
@@ -81,7 +81,7 @@ pub(in crate::cli) struct Arguments {
     pub show: Vec<DiffSection>,
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
-    pub format: args::PlanFormatArg,
+    pub format: PlanFormat,
     /// The values of `check --engine` and `check --baseline`, if these arguments come from that command.
     #[arg(skip)]
     pub engine: Option<Version>,
@@ -135,8 +135,8 @@ impl Arguments {
             assume: Vec::new(),
             show: Vec::new(),
             format: match check.format {
-                args::FindingsFormat::Markdown => args::PlanFormatArg::Markdown,
-                _ => args::PlanFormatArg::Human,
+                CheckFormat::Markdown => PlanFormat::Markdown,
+                _ => PlanFormat::Human,
             },
             engine: check.engine,
             baseline: check.baseline,
@@ -180,7 +180,7 @@ impl Arguments {
             steps: self.show.contains(&DiffSection::Steps),
             if_needed: global.verbose
                 || self.show.contains(&DiffSection::All)
-                || matches!(self.format, args::PlanFormatArg::Html),
+                || matches!(self.format, PlanFormat::Html),
         }
     }
 
@@ -193,7 +193,7 @@ impl Arguments {
     /// Returns the options of the report, for a terminal of `width` columns.
     pub(super) fn report_options(&self, global: &GlobalArgs, width: usize) -> ReportOptions {
         ReportOptions {
-            format: self.format.into(),
+            format: self.format,
             view: self.view(global, width),
             shows_updates: self.order_sections(global).updates,
             ..ReportOptions::new(self.policy())
@@ -224,12 +224,12 @@ impl Arguments {
 
     /// Whether the report shows the changed lines of configs. Markdown never does, because it is posted.
     pub(super) fn shows_lines(&self, global: &GlobalArgs) -> bool {
-        matches!(self.format, args::PlanFormatArg::Human | args::PlanFormatArg::Html)
+        matches!(self.format, PlanFormat::Human | PlanFormat::Html)
             && self.view(global, WIDTH).shows_all()
     }
 
     /// Returns whether the format is the one for terminals.
     pub(super) fn is_for_people(&self) -> bool {
-        matches!(self.format, args::PlanFormatArg::Human)
+        matches!(self.format, PlanFormat::Human)
     }
 }

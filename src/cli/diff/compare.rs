@@ -439,7 +439,7 @@ fn comparison_options<'a>(
         order: args.order_sections(global),
         script_swarm: args.script_swarm.as_ref(),
         show_secrets: args.stack.show_secrets,
-        shows_failures: PlanFormat::from(args.format) == PlanFormat::Html,
+        shows_failures: args.format == PlanFormat::Html,
         shows_lines: args.shows_lines(global),
         secret_files,
         fail_on: args.fail_on.map(Into::into),

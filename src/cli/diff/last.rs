@@ -13,7 +13,7 @@ use swarm_plan_project::repository::disk::history::{self, CommitChanges};
 use swarm_plan_project::repository::disk::revision::Revision;
 use swarm_plan_project::repository::disk::{Checkout, Disk};
 
-use crate::cli::args::{GlobalArgs, PlanFormatArg};
+use crate::cli::args::GlobalArgs;
 use crate::cli::choose;
 use crate::cli::diff::arguments::Arguments;
 use crate::cli::diff::operands;
@@ -56,7 +56,7 @@ pub(super) fn run(
     global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    let format = PlanFormat::from(args.format);
+    let format = args.format;
     if !matches!(format, PlanFormat::Human | PlanFormat::Json) {
         return Err(Error::usage("`--last` supports only the formats `human` and `json`"));
     }
@@ -69,7 +69,7 @@ pub(super) fn run(
     // These are now the arguments for comparing each commit with its parent. `format` keeps the user's choice for the
     // final report.
     args.changed = true;
-    args.format = PlanFormatArg::Human;
+    args.format = PlanFormat::Human;
 
     let search = StackCommits::new(&root, head);
     let declarations = projects.declarations(&root);

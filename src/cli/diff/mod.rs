@@ -26,7 +26,7 @@ use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_lint::analysis::verdict::Objection;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-use crate::cli::args::{self, GlobalArgs};
+use crate::cli::args::GlobalArgs;
 use crate::cli::diff::pair::StackPair;
 use crate::cli::diff::sides::sides;
 use crate::cli::error::Error;
@@ -34,7 +34,7 @@ use crate::cli::outcome::Outcome;
 use crate::cli::overwrite::{self, Output};
 use crate::cli::project::OpenProjects;
 use crate::cli::terminal::{Terminal, complain};
-use crate::output::{GateReport, ReportOptions};
+use crate::output::{GateReport, PlanFormat, ReportOptions};
 
 /// Finds the two sides of each stack, compares them and prints the changes. Fails if a side cannot be read.
 pub(super) fn run(
@@ -83,7 +83,7 @@ pub(super) fn for_gate(
     global: &GlobalArgs,
     report: &mut GateReport,
 ) -> Result<(), Error> {
-    args.format = args::PlanFormatArg::Markdown;
+    args.format = PlanFormat::Markdown;
     let mut sides = sides(&args, &mut OpenProjects::new(global)?, global)?;
 
     // The job passes `--images=false` by default, which is not the user's choice. So treat the option as not given,

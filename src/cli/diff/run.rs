@@ -165,7 +165,7 @@ fn note_for_steps(commit: Option<&str>) -> String {
 }
 
 fn detail(args: &Arguments, global: &GlobalArgs) -> Detail {
-    if PlanFormat::from(args.format) == PlanFormat::Json {
+    if args.format == PlanFormat::Json {
         Detail::Json
     } else if args.is_for_people() && !global.verbose && args.show.is_empty() {
         Detail::Overview
@@ -177,7 +177,7 @@ fn detail(args: &Arguments, global: &GlobalArgs) -> Detail {
 fn if_same(pairs: &[StackPair], is_named: bool, args: &Arguments) -> IfSame {
     if args.is_saved() || is_named {
         IfSame::Compare
-    } else if pairs.len() == 1 || PlanFormat::from(args.format) == PlanFormat::Json {
+    } else if pairs.len() == 1 || args.format == PlanFormat::Json {
         IfSame::Show
     } else {
         IfSame::Count

@@ -106,8 +106,7 @@ pub(super) fn sides(
         let (pairs, rest) = revision::pairs(today, is_named, args, global, projects)?;
         // An edit to a skipped file is worth a report even without a stack. JSON and `--exit-code` only describe
         // stacks, so they would say that nothing has changed.
-        let needs_stack =
-            PlanFormat::from(args.format) == PlanFormat::Json || args.is_saved() || args.exit_code;
+        let needs_stack = args.format == PlanFormat::Json || args.is_saved() || args.exit_code;
         if pairs.is_empty() && (needs_stack || rest.findings.is_empty()) {
             return Err(check::no_stacks(&args.stack, projects));
         }

@@ -6,9 +6,10 @@ use clap::{Args, ValueEnum};
 use swarm_plan_core::plan::Assumptions;
 use swarm_plan_core::value::duration;
 
-use crate::cli::args::{self, DeployWords, GlobalArgs, StackArgs};
+use crate::cli::args::{DeployWords, GlobalArgs, StackArgs};
 use crate::cli::error::Error;
 use crate::cli::swarm_args::LiveArgs;
+use crate::output::PlanFormat;
 use crate::output::PlanSection;
 
 #[derive(Debug, Args)]
@@ -51,7 +52,7 @@ pub(in crate::cli) struct Arguments {
     pub show: Vec<Section>,
     /// Output format
     #[arg(long, value_name = "FORMAT", default_value = "human")]
-    pub format: args::PlanFormatArg,
+    pub format: PlanFormat,
 }
 
 impl Arguments {

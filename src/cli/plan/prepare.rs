@@ -91,8 +91,7 @@ pub(super) fn prepare(
     // A stack that only lacks an external secret, config or network can still be planned, so a report shows its plan
     // together with the error. It counts as rejected instead in JSON, where scripts rely on every stack that cannot be
     // deployed being left out, and for `--maintenance`, which plans for the swarm after a successful deploy.
-    deploys.accepts_missing_objects =
-        PlanFormat::from(args.format) != PlanFormat::Json && !args.maintenance;
+    deploys.accepts_missing_objects = args.format != PlanFormat::Json && !args.maintenance;
     let (planned, rejections) = swarm::judge(deploys, cluster, &source, &args.stack, |_| {})?;
     let title = simulation::title(planned.names().into_iter());
     Ok(PreparedSwarm {

@@ -36,7 +36,7 @@ pub(super) fn report(
     terminal: &mut Terminal,
 ) -> Result<Verdict, Error> {
     let _phase = Phase::start("printing");
-    let format = PlanFormat::from(args.format);
+    let format = args.format;
     let width = terminal.room();
     let shown = args.sections(global);
     let sections = ShownSections(&shown);

@@ -178,10 +178,8 @@ fn simulate<'p>(
         has_selected: args.selects_stacks(),
         what_if,
         assumptions: assumptions(&args.assume)?,
-        asks_for_room: matches!(
-            PlanFormat::from(args.format),
-            PlanFormat::Markdown | PlanFormat::Html
-        ) || args.sections(global).iter().any(is_about_room),
+        asks_for_room: matches!(args.format, PlanFormat::Markdown | PlanFormat::Html)
+            || args.sections(global).iter().any(is_about_room),
         judges_each_failure: offers_failures(args),
     };
     let mut shown = planned.swarm.plan(&accepted, question, &show);
@@ -192,7 +190,7 @@ fn simulate<'p>(
 
 /// Whether the report lets its reader choose a failure. A page of `--down` or `--drain` has only that one.
 fn offers_failures(args: &Arguments) -> bool {
-    PlanFormat::from(args.format) == PlanFormat::Html && !args.names_nodes()
+    args.format == PlanFormat::Html && !args.names_nodes()
 }
 
 /// Names a stage in the progress bar.

@@ -23,25 +23,11 @@ use std::io;
 
 use termcolor::WriteColor;
 
-use crate::output::{checkstyle, github, gitlab, json, junit, sarif, short};
+use crate::output::{CheckFormat, checkstyle, github, gitlab, json, junit, sarif, short};
 
-/// A format for findings.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ReportFormat {
-    Human,
-    Short,
-    Json,
-    Sarif,
-    Github,
-    Gitlab,
-    Junit,
-    Checkstyle,
-    Markdown,
-}
-
-impl ReportFormat {
+impl CheckFormat {
     /// Returns whether the format writes a document even if there are no findings.
-    pub(crate) fn is_document(self) -> bool {
+    pub fn is_document(self) -> bool {
         !matches!(self, Self::Human | Self::Short | Self::Github)
     }
 

@@ -2,9 +2,10 @@
 
 use std::path::Path;
 
+use clap::ValueEnum;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-use crate::output::{CheckOptions, ReportFormat, WIDTH};
+use crate::output::{CheckOptions, WIDTH};
 use crate::review::stack_diagnostics::StackDiagnostics;
 
 /// The results and display options that a format needs to write a report.
@@ -60,19 +61,27 @@ impl<'a> From<CheckView<'a>> for CheckOptions<'a> {
     }
 }
 
-/// The output format of `check`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The output format of `check`. The docs of its variants are the help of `--format`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 #[non_exhaustive]
 pub enum CheckFormat {
+    /// Source excerpts with suggested fixes
     Human,
+    /// One line for each finding
     Short,
+    /// JSON (see `swarm-plan schema check`)
     Json,
+    /// SARIF 2.1.0, for code scanning
     Sarif,
+    /// Annotations for GitHub Actions
     Github,
+    /// A code quality report for GitLab
     Gitlab,
+    /// `JUnit` XML
     Junit,
+    /// Checkstyle XML
     Checkstyle,
-    /// A comment for a pull request.
+    /// Markdown, for a pull request comment
     Markdown,
 }
 
@@ -89,25 +98,4 @@ impl CheckFormat {
         Self::Checkstyle,
         Self::Markdown,
     ];
-
-    /// Returns whether the format writes a document even if there are no findings.
-    pub fn is_document(self) -> bool {
-        ReportFormat::from(self).is_document()
-    }
-}
-
-impl From<CheckFormat> for ReportFormat {
-    fn from(format: CheckFormat) -> Self {
-        match format {
-            CheckFormat::Human => Self::Human,
-            CheckFormat::Short => Self::Short,
-            CheckFormat::Json => Self::Json,
-            CheckFormat::Sarif => Self::Sarif,
-            CheckFormat::Github => Self::Github,
-            CheckFormat::Gitlab => Self::Gitlab,
-            CheckFormat::Junit => Self::Junit,
-            CheckFormat::Checkstyle => Self::Checkstyle,
-            CheckFormat::Markdown => Self::Markdown,
-        }
-    }
 }

@@ -17,7 +17,7 @@ use crate::output::diff::report::{ComparedChange, DiffReport, ReportOptions};
 use crate::output::diff::terminal::Printer;
 use crate::output::links::WebLinks;
 use crate::output::summary::{existing_findings, finding_counts};
-use crate::output::{CheckOptions, CheckReport, ReportFormat, ReportedStack, check};
+use crate::output::{CheckFormat, CheckOptions, CheckReport, ReportedStack, check};
 use crate::review::location::place;
 use crate::review::stack_diagnostics::StackDiagnostics;
 
@@ -153,7 +153,7 @@ impl GateReport {
             let title = format!("Other findings: {}", finding_counts(severities));
             let out = printer.paragraph()?;
             writeln!(out, "{title}")?;
-            ReportFormat::Short.print(&other_findings_report, out)?;
+            CheckFormat::Short.print(&other_findings_report, out)?;
             // Collapse the list in the comment, unless `self.others`, now `listed_elsewhere`, has a finding.
             let is_folded = change.listed_elsewhere.is_empty();
             check::markdown::add_findings(

@@ -32,6 +32,7 @@ pub(in crate::output) use wording::{capitalized, left_out, nowhere, resumes};
 
 use std::collections::BTreeMap;
 
+use clap::ValueEnum;
 use swarm_plan_core::plan::Plan;
 use swarm_plan_lint::analysis::requests::InboundRoutes;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
@@ -69,10 +70,14 @@ pub(in crate::output) fn lost_managers(plan: &Plan) -> Option<String> {
 }
 
 /// The output format of a plan.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum PlanFormat {
+    /// Text for a terminal
     Human,
+    /// JSON (see `swarm-plan schema`)
     Json,
+    /// Markdown, for a pull request
     Markdown,
+    /// An interactive HTML page
     Html,
 }

@@ -22,6 +22,7 @@ mod words;
 
 use std::io;
 
+use clap::ValueEnum;
 use swarm_plan_core::cluster::firewall::Ports;
 use swarm_plan_core::ports::{Matrix, Row};
 use termcolor::WriteColor;
@@ -34,21 +35,30 @@ pub(crate) use objection::PortFindings;
 pub(crate) use report::{PortsNodes, PortsReport, SwarmPorts};
 
 /// The format of a report on the required ports.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum PortsFormat {
+    /// Text for a terminal
     Human,
+    /// JSON, with the schema `ports`
     Json,
+    /// Markdown, for a pull request or a wiki
     Markdown,
 }
 
 /// A firewall for which rules can be generated.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Firewall {
+    /// A script for each node: the ports between nodes
     Ufw,
+    /// A table for each node: the ports between nodes, and published ones
     Nftables,
+    /// A script for each node: the ports between nodes
     Firewalld,
+    /// A script for each node: published ports, which `ufw` and `firewalld` cannot block
     DockerUser,
+    /// Security groups
     TerraformAws,
+    /// Firewalls of Hetzner Cloud
     TerraformHetzner,
 }
 

@@ -1,14 +1,16 @@
 //! Classifies rules by topic and by the preset that enables them.
 
+use clap::ValueEnum;
+
 /// A set of rules that are enabled together. Each preset includes the ones before it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, ValueEnum)]
 pub enum Preset {
-    /// Rules that are useful for every stack.
+    /// Problems that matter in every stack
     #[default]
     Default,
-    /// Adds good practices that many stacks have valid reasons to skip.
+    /// Also best practices that many stacks do not follow
     Pedantic,
-    /// Adds heuristics and matters of taste.
+    /// Also style rules and less certain heuristics
     All,
 }
 
