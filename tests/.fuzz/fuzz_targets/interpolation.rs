@@ -84,7 +84,6 @@ fn variables(text: &str) {
 
 fn image(text: &str, it: &image::Image) {
     inside(text, &it.path_range);
-    it.domain_range.iter().for_each(|it| inside(text, it));
     it.tag.iter().chain(&it.digest).for_each(|it| part(text, it));
     let familiar = it.familiar();
     let again = image::read(&familiar).map(|it| it.familiar());

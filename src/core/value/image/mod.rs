@@ -25,8 +25,6 @@ pub struct Image {
     pub path: String,
     pub tag: Option<Part>,
     pub digest: Option<Part>,
-    /// The byte range of the registry, if the reference includes one.
-    pub domain_range: Option<Range<usize>>,
     /// The byte range of the repository, without the registry.
     pub path_range: Range<usize>,
 }
@@ -154,7 +152,6 @@ impl<'a> Written<'a> {
             path: [self.namespace(), &self.text[path_range.clone()]].concat(),
             tag: self.tag.map(|it| part(self.repository.end + 1, it)),
             digest: self.digest.map(|it| part(self.text.len() - it.len(), it)),
-            domain_range: host.map(|it| 0..it.len()),
             path_range,
         }
     }

@@ -58,7 +58,6 @@ fn parts_have_byte_ranges() {
         let reference = format!("{prefix}nginx:1.2@{digest}");
         let image = read(&reference).expect(&reference);
         let start = prefix.len();
-        assert_eq!(image.domain_range, (start > 0).then(|| 0..start - 1));
         assert_eq!(image.path_range, start..start + 5);
         assert_eq!(image.tag.map(|it| it.range), Some(start + 6..start + 9));
         assert_eq!(image.digest.map(|it| it.range), Some(start + 10..start + 81));
@@ -70,7 +69,7 @@ fn parts_have_byte_ranges() {
 fn an_invalid_host_becomes_part_of_the_repository() {
     let image = read("my_host.net/app:1").expect("Docker takes it");
     assert_eq!((image.domain.as_str(), image.path.as_str()), ("", "my_host.net/app"));
-    assert_eq!((image.domain_range.clone(), image.path_range.clone()), (None, 0..15));
+    assert_eq!(image.path_range, 0..15);
     assert_eq!(image.familiar(), "my_host.net/app:1");
 }
 

@@ -48,8 +48,6 @@ pub struct VariableUse {
     pub braced: bool,
     /// Whether the variable is set, even to an empty string.
     pub set: bool,
-    /// Whether the variable is unset, or is empty and the operator treats empty as unset.
-    pub value_missing: bool,
 }
 
 /// The operator that handles a variable without a value.
@@ -200,7 +198,6 @@ fn evaluate(
         argument: argument.to_owned(),
         braced: false,
         set,
-        value_missing: value.is_none(),
     };
 
     let outcome = match (value, operator) {

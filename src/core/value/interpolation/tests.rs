@@ -196,15 +196,15 @@ fn every_variable_has_a_byte_range() {
     let uses: Vec<_> = found
         .uses
         .iter()
-        .map(|it| (it.name.as_str(), it.range.clone(), it.operator, it.set, it.value_missing))
+        .map(|it| (it.name.as_str(), it.range.clone(), it.operator, it.set))
         .collect();
     assert_eq!(
         uses,
         [
-            ("FOO", 2..8, Some(Operator::DefaultIfUnset), true, false),
-            ("UNSET", 9..20, Some(Operator::DefaultIfEmpty), false, true),
-            ("EMPTY", 20..31, Some(Operator::RequireNonEmpty), true, true),
-            ("UNSET", 31..37, None, false, true),
+            ("FOO", 2..8, Some(Operator::DefaultIfUnset), true),
+            ("UNSET", 9..20, Some(Operator::DefaultIfEmpty), false),
+            ("EMPTY", 20..31, Some(Operator::RequireNonEmpty), true),
+            ("UNSET", 31..37, None, false),
         ]
     );
     assert!(found.unset && found.changed);

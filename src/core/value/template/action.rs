@@ -14,7 +14,6 @@ pub(crate) struct Action<'a> {
     pub range: Range<usize>,
     /// The words, including invalid ones. The last is `}}` or invalid. A valid comment has none.
     pub words: Vec<TemplateWord<'a>>,
-    pub is_closed: bool,
 }
 
 impl Action<'_> {
@@ -47,7 +46,7 @@ fn next(template: &str, from: usize) -> Option<Action<'_>> {
     let (words, after) =
         if inside.starts_with("/*") { comment(template, at) } else { words(template, at) };
     let end = template.len() - after.map_or(0, str::len);
-    Some(Action { before, range: start..end, words, is_closed: after.is_some() })
+    Some(Action { before, range: start..end, words })
 }
 
 /// If `rest` starts with `}}`, or with a blank and `-}}`, returns the text that follows the action.
