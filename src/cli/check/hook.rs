@@ -15,7 +15,8 @@ use swarm_plan_project::repository::disk::{
 
 use crate::cli::check::arguments::{Arguments, NewSince};
 use crate::cli::check::pre_commit::{self, BatchPosition, PreCommitRun};
-use crate::cli::check::push::{Push, PushHook, variable};
+use crate::cli::check::push::{Push, PushHook};
+use crate::cli::ci_base::event::variable;
 use crate::cli::error::Error;
 use crate::cli::outcome::Outcome;
 use crate::cli::terminal::Terminal;

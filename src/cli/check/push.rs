@@ -1,13 +1,14 @@
 //! Finds the commits of a push, in Git's hook `pre-push` or under pre-commit.
 
 use std::collections::BTreeSet;
+use std::io;
 use std::path::Path;
-use std::{env, io};
 
 use swarm_plan_project::repository::disk::{ask_git, history};
 
 use crate::cli::check::process::RunningProcess;
 use crate::cli::check::push_command::PushCommand;
+use crate::cli::ci_base::event::variable;
 
 /// The most programs between Git and this one, such as shells, husky and npm.
 const MAX_WRAPPERS: usize = 12;
@@ -32,11 +33,6 @@ pub(super) enum PushHook {
     Direct,
     /// From a script whose later commands, such as `git lfs pre-push`, need its standard input.
     Wrapped(PushCommand),
-}
-
-/// Returns a variable of the process, unless it is empty.
-pub(super) fn variable(name: &str) -> Option<String> {
-    env::var(name).ok().filter(|it| !it.is_empty())
 }
 
 fn short_name(reference: &str) -> String {

@@ -25,7 +25,8 @@ pub(super) struct CiEvent {
     pub blob_url: Option<String>,
 }
 
-fn variable(name: &str) -> Option<String> {
+/// Returns a variable of the process, unless it is empty.
+pub(in crate::cli) fn variable(name: &str) -> Option<String> {
     env::var(name).ok().filter(|it| !it.is_empty())
 }
 

@@ -4,7 +4,7 @@
 //!
 //! `event` reads what started the job, and `JobClone::base` chooses the commit for that event.
 
-mod event;
+pub(super) mod event;
 
 use std::cell::RefCell;
 use std::fs;

@@ -191,7 +191,8 @@ fn has_image(images: &[String], image: &str) -> bool {
     })
 }
 
-fn tag_of(image: &str) -> &str {
+/// Returns the tag of an image, which is `latest` if it has none.
+pub fn tag_of(image: &str) -> &str {
     tag(image).unwrap_or("latest")
 }
 

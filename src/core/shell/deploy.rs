@@ -252,7 +252,8 @@ fn boolean(value: &str) -> Option<bool> {
     }
 }
 
-fn is_yaml(word: &str) -> bool {
+/// Whether a path has the extension of a YAML file.
+pub fn is_yaml(word: &str) -> bool {
     matches!(word.rsplit_once('.'), Some((_, "yml" | "yaml")))
 }
 

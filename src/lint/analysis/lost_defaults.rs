@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::image::build::tag_of;
 use swarm_plan_core::plan::diff::{Change, Diff, Outcome};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::VariableUse;
@@ -12,7 +13,7 @@ use swarm_plan_core::value::interpolation;
 use crate::analysis::PreparedDeploy;
 use crate::analysis::emptied_secrets::emptied_variables;
 use crate::analysis::history::ImageSource;
-use crate::behavior::manual_change::{IMAGE_PATH, is_same_image, tag_of};
+use crate::behavior::manual_change::{IMAGE_PATH, is_same_image};
 use crate::behavior::revert::Reverts;
 use crate::rules::framework::change::LostImageVariable;
 

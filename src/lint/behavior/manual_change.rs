@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 use swarm_plan_core::cluster::running::{RunningService, VersionState};
+use swarm_plan_core::image::build::tag_of;
 use swarm_plan_core::image::image_repository_name;
 use swarm_plan_core::plan::diff::{Change, Diff, Field, FieldNote, Object, Outcome};
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
@@ -126,12 +127,6 @@ fn is_manual_without_history(field: &Field, change: &Change, diff: &Diff) -> boo
 /// Removes the `@sha256:…` from the name of an image.
 pub fn without_digest(image: &str) -> &str {
     image.split_once('@').map_or(image, |(name, _)| name)
-}
-
-/// Returns the tag of an image, which is `latest` if it has none.
-pub fn tag_of(image: &str) -> &str {
-    let tag = without_digest(image).rsplit_once(':').map(|(_, tag)| tag);
-    tag.filter(|it| !it.contains('/')).unwrap_or("latest")
 }
 
 /// Whether two images have the same repository and tag, however they are spelled.

@@ -1,5 +1,6 @@
 //! Tells a misspelled path from the path of another file, which only the deploy has.
 
+use swarm_plan_core::shell::program_name as file_name;
 use swarm_plan_core::stack::Stack;
 
 use crate::behavior::message_format::edit_distance_within;
@@ -33,10 +34,6 @@ pub(crate) fn meant_name<'s>(
         Likeness::SlipOrOtherWord => !is_used(name),
         Likeness::OtherFile => false,
     })
-}
-
-fn file_name(path: &str) -> &str {
-    path.rsplit('/').next().unwrap_or(path)
 }
 
 enum Likeness {

@@ -11,6 +11,7 @@ use swarm_plan_core::plural::format_count;
 
 use crate::output::diff::report::Problem;
 use crate::output::diff::words;
+use crate::output::diff::words::scaling;
 use crate::output::diff::words::top_key;
 use crate::output::plan::nowhere;
 use crate::review::comparison::ReviewedComparison;
@@ -194,10 +195,7 @@ fn what(change: &Change) -> String {
 
 /// Describes a change of `replicas`, such as `will start 2 more tasks, no restart`.
 fn scaled(change: &Change) -> Option<String> {
-    let field = change.fields.iter().find(|it| it.outcome == Outcome::Scale)?;
-    let number = |it: &Option<serde_json::Value>| it.as_ref()?.as_u64();
-    let old = number(&field.old)?;
-    let new = number(&field.new)?;
+    let (old, new) = scaling(change)?;
     Some(if new > old {
         format!("will start {}, no restart", format_count(new - old, "more task"))
     } else {

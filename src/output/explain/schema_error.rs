@@ -7,6 +7,7 @@ use std::ops::Range;
 use std::sync::LazyLock;
 
 use regex::Regex;
+use swarm_plan_core::plural::joined;
 
 use crate::output::explain::context::NormalizedInput;
 use crate::output::explain::pattern::PLACE;
@@ -152,8 +153,5 @@ fn list_of_types(types: &[&str]) -> String {
     const ORDER: [&str; 7] = ["string", "number", "integer", "boolean", "list", "mapping", "null"];
 
     let sorted: Vec<_> = ORDER.into_iter().filter(|it| types.contains(it)).collect();
-    match sorted.split_last() {
-        Some((last, others)) if !others.is_empty() => format!("{} or {last}", others.join(", ")),
-        _ => sorted.concat(),
-    }
+    joined(&sorted, "or")
 }

@@ -206,7 +206,7 @@ pub(super) fn versions(details: &ProgressDetails) -> Option<String> {
 pub(in crate::output) const SHORT_DIGEST: usize = 20;
 
 /// Removes the digest from an image that also has a tag.
-pub(super) fn without_digest(image: &str) -> &str {
+pub(in crate::output) fn without_digest(image: &str) -> &str {
     let name = image.split('@').next().unwrap_or(image);
     if name.rsplit('/').next().is_some_and(|it| it.contains(':')) { name } else { image }
 }

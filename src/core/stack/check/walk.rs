@@ -7,6 +7,7 @@
 
 use std::collections::HashMap;
 
+use crate::plural::joined;
 use crate::source::ValueLocation;
 use crate::stack::check::json::{TOP_LEVEL, canonical};
 use crate::stack::check::number::{is_integer, numerator};
@@ -384,12 +385,7 @@ fn own_points(node: &Node) -> i64 {
 
 fn must_be(types: &[Type]) -> String {
     let words: Vec<_> = types.iter().map(|it| it.docker()).collect();
-    match words.split_last() {
-        Some((last, others)) if !others.is_empty() => {
-            format!("must be a {} or {last}", others.join(", "))
-        }
-        _ => format!("must be a {}", words.concat()),
-    }
+    format!("must be a {}", joined(&words, "or"))
 }
 
 /// Returns the string that Docker validates for a number in a list of ports.

@@ -1,11 +1,10 @@
 //! Detects duplicate keys in a mapping, and joins the sections that they split.
 
-use std::fmt::Write;
-
 use rustc_hash::FxHashMap;
 
 use super::YamlDecoder;
 use super::route::AliasPath;
+use crate::value::quote::go_quote;
 use crate::yaml::graph::{GraphNodeId, GraphNodeShape};
 use crate::yaml::node::{Entry, Node, Value};
 use crate::yaml::{Duplicate, RepeatedKeys};
@@ -146,7 +145,7 @@ impl YamlDecoder<'_, '_> {
             let Duplicate { key, lines: (line, before), .. } = self.duplicate(first, again);
             self.found.refusals.push(format!(
                 "line {line}: mapping key {} already defined at line {before}",
-                quote(&key)
+                go_quote(&key)
             ));
         }
     }
@@ -172,32 +171,4 @@ fn join(first: &mut Node, repeat: Node) {
             own.entries.append(&mut added.entries);
         }
     }
-}
-
-/// Formats `text` as a Go string literal, which is how Docker's error about a duplicate key quotes that key.
-/// Control characters and invisible Unicode characters are escaped.
-fn quote(text: &str) -> String {
-    let mut quoted = String::from("\"");
-    for character in text.chars() {
-        match character {
-            '"' | '\\' => quoted.extend(['\\', character]),
-            '\u{7}' => quoted.push_str("\\a"),
-            '\u{8}' => quoted.push_str("\\b"),
-            '\u{B}' => quoted.push_str("\\v"),
-            '\u{C}' => quoted.push_str("\\f"),
-            '\n' => quoted.push_str("\\n"),
-            '\r' => quoted.push_str("\\r"),
-            '\t' => quoted.push_str("\\t"),
-            '\0'..='\u{1F}' | '\u{7F}' => {
-                let _ = write!(quoted, "\\x{:02x}", u32::from(character));
-            }
-            '\u{80}'..='\u{A0}' | '\u{2028}' | '\u{2029}' | '\u{FEFF}' => {
-                let _ = write!(quoted, "\\u{:04x}", u32::from(character));
-            }
-            _ => quoted.push(character),
-        }
-    }
-
-    quoted.push('"');
-    quoted
 }

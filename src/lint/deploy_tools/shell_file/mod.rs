@@ -229,7 +229,7 @@ fn without_comment(line: &str) -> &str {
 }
 
 /// Returns a text without the quotes around all of it.
-fn unquoted(text: &str) -> &str {
+pub fn unquoted(text: &str) -> &str {
     ['"', '\''].into_iter().find_map(|it| text.strip_circumfix(it, it)).unwrap_or(text)
 }
 

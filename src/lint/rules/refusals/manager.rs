@@ -13,6 +13,7 @@ use swarm_plan_core::value::image;
 
 use crate::behavior::constraints::{RESERVE, is_resource};
 use crate::behavior::message_format::backticked;
+use crate::deploy_tools::shell_file::unquoted;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::RuleContext;
@@ -306,12 +307,6 @@ fn describe_constraint(text: &str, reason: &Reason) -> FindingWording {
     };
 
     words(format!("constraint {} {what}", backticked(text)), help)
-}
-
-/// Removes one pair of matching quotes around `text`, if there is one.
-fn unquoted(text: &str) -> &str {
-    let inside = |quote: char| text.strip_circumfix(quote, quote);
-    inside('"').or_else(|| inside('\'')).unwrap_or(text)
 }
 
 /// Returns whether the value of a constraint is in quotes, which may be escaped for YAML.

@@ -1,5 +1,6 @@
 //! How types are named, and which wrong types have a clear cause.
 
+use swarm_plan_core::plural::joined;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::{Segment, Violation, ViolationKind};
 use swarm_plan_core::stack::keys::Type;
@@ -24,10 +25,7 @@ pub(super) fn article(it: Type) -> &'static str {
 pub(super) fn listed(types: &[Type]) -> String {
     let mut words: Vec<_> = types.iter().map(|it| article(*it)).collect();
     words.dedup();
-    match words.split_last() {
-        Some((last, others)) if !others.is_empty() => format!("{} or {last}", others.join(", ")),
-        _ => words.concat(),
-    }
+    joined(&words, "or")
 }
 
 /// Translates the name of a Go type for users.

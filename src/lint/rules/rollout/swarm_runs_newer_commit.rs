@@ -90,13 +90,14 @@
 //! docker/cli, `cli/command/stack`: a deploy sends a complete spec for each service, whatever runs.
 
 use indexmap::IndexSet;
+use swarm_plan_core::image::build::tag_of;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::plural::plural;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::behavior::help::Help;
-use crate::behavior::manual_change::{has_overwritten, tag_of};
+use crate::behavior::manual_change::has_overwritten;
 use crate::behavior::message_format::backticked_short_list;
 use crate::behavior::revert::NoRevert;
 use crate::behavior::services::services_key_span;

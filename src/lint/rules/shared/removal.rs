@@ -81,7 +81,7 @@ fn writes_to(spec: &ServiceSpec, source: &str) -> bool {
 }
 
 /// Returns the ports of a service that have a fixed number on the nodes.
-pub(crate) fn published_ports(spec: &ServiceSpec) -> impl Iterator<Item = &PortConfig> {
+pub fn published_ports(spec: &ServiceSpec) -> impl Iterator<Item = &PortConfig> {
     spec.endpoint_spec.iter().flat_map(|it| &it.ports).filter(|it| it.published_port > 0)
 }
 

@@ -241,6 +241,7 @@ fn check_credentials_file(options: &Text, volume: &str, context: &mut RuleContex
         ));
 }
 
-fn is_local(volume: &Volume) -> bool {
+/// Whether the stack creates a volume with the `local` driver, which mounts what its options describe.
+pub(super) fn is_local(volume: &Volume) -> bool {
     matches!(text(volume.driver.as_ref()), "" | "local") && !is_true(&volume.external)
 }

@@ -42,13 +42,14 @@
 //! device URL".
 
 use swarm_plan_core::source::Named;
-use swarm_plan_core::stack::model::{Text, is_true, text};
-use swarm_plan_core::stack::{Stack, Volume};
+use swarm_plan_core::stack::Stack;
+use swarm_plan_core::stack::model::Text;
 
 use crate::behavior::message_format::{backticked, did_you_mean};
 use crate::rules::advice::SuggestedAction;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact, RuleTag};
+use crate::rules::storage::nfs_volume_options::is_local;
 
 pub(crate) const RULE: Rule = Rule {
     id: "volume-options-refused",
@@ -135,10 +136,6 @@ fn check_cifs_port(options: &[Named<Text>], context: &mut RuleContext) {
                 .help_with_caveats(format!("write the port in `o`: `port={port}`")),
         );
     }
-}
-
-fn is_local(volume: &Named<Volume>) -> bool {
-    matches!(text(volume.driver.as_ref()), "" | "local") && !is_true(&volume.external)
 }
 
 /// The port in an address such as `//files:1445/inbox`.

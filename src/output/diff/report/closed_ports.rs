@@ -3,6 +3,7 @@
 use swarm_plan_core::plan::diff::{Change, Object, Outcome};
 use swarm_plan_core::plural::plural;
 use swarm_plan_core::swarm::spec::{PortConfig, ServiceSpec};
+use swarm_plan_lint::rules::shared::removal::published_ports;
 
 use crate::review::comparison::ReviewedComparison;
 use crate::review::text::join_abbreviated;
@@ -27,9 +28,12 @@ impl ReviewedComparison<'_> {
         // The port stays open if another service of the stack takes it over.
         let stays =
             |port: &PortConfig| self.diff.specs.services.values().any(|it| publishes(it, port));
-        let closed: Vec<_> = published(old).filter(|it| !stays(it)).collect();
-        let added =
-            self.spec(change).into_iter().flat_map(published).filter(|it| !publishes(old, it));
+        let closed: Vec<_> = published_ports(old).filter(|it| !stays(it)).collect();
+        let added = self
+            .spec(change)
+            .into_iter()
+            .flat_map(published_ports)
+            .filter(|it| !publishes(old, it));
 
         let numbers: Vec<_> = closed.iter().map(|it| number(it)).collect();
         // After an edit from `8080:80` to `9090:80`, clients can use the new port, because it has the same target.
@@ -51,13 +55,8 @@ impl ReviewedComparison<'_> {
     }
 }
 
-/// Returns the ports with a fixed number on the nodes.
-fn published(spec: &ServiceSpec) -> impl Iterator<Item = &PortConfig> {
-    spec.endpoint_spec.iter().flat_map(|it| &it.ports).filter(|it| it.published_port > 0)
-}
-
 fn publishes(spec: &ServiceSpec, port: &PortConfig) -> bool {
-    published(spec)
+    published_ports(spec)
         .any(|it| (it.published_port, it.transport()) == (port.published_port, port.transport()))
 }
 

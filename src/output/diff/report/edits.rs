@@ -16,6 +16,7 @@ use crate::output::diff::document::{FieldChangeJson, JsonChange};
 use crate::output::diff::report::line::EditLine;
 use crate::output::diff::report::{resolved, written};
 use crate::output::diff::words::top_key;
+use crate::output::watch::release::without_digest;
 use crate::review::comparison::WrittenVersions;
 use crate::review::location::place;
 use crate::review::text::join_with_and;
@@ -333,7 +334,7 @@ pub(super) fn fill_in_variables(lines: &mut [EditLine], spec: &ServiceSpec, mask
     {
         let value = match (line.key.as_str(), &spec.mode) {
             ("image", _) => {
-                Some(resolved::without_digest(&spec.task_template.container_spec.image).to_owned())
+                Some(without_digest(&spec.task_template.container_spec.image).to_owned())
             }
             ("deploy.replicas", Mode::Replicated(mode)) => mode.replicas.map(|it| it.to_string()),
             _ => None,

@@ -10,6 +10,7 @@ use crate::output::diff::document::FieldChangeJson;
 use crate::output::diff::report::line::{EditLine, LineKind, Mark, Slot};
 use crate::output::diff::report::subject::ExistsIn;
 use crate::output::diff::value::written;
+use crate::output::watch::release::without_digest;
 
 /// The start of the stand-in for a value that the deploy computes anew, as in `${new HASH}`.
 const RENEWED: &str = "${new ";
@@ -119,12 +120,6 @@ fn formatted(field: &FieldChangeJson) -> Vec<EditLine> {
 fn is_plain_word(word: &Value) -> bool {
     let needs_quotes = |it: char| it.is_whitespace() || "\"'\\".contains(it);
     word.as_str().is_some_and(|it| !it.is_empty() && !it.contains(needs_quotes))
-}
-
-/// Removes the digest from an image that also has a tag.
-pub(super) fn without_digest(image: &str) -> &str {
-    let name = image.split_once('@').map_or(image, |(name, _)| name);
-    if name.rsplit('/').next().is_some_and(|it| it.contains(':')) { name } else { image }
 }
 
 /// Describes an item of a list, such as a mount or a port, whose value is written as `text`.

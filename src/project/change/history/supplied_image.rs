@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use swarm_plan_core::image::build::tag_of;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::model::text;
 use swarm_plan_lint::analysis::history::ImageSource;
-use swarm_plan_lint::behavior::manual_change::{is_same_image, tag_of};
+use swarm_plan_lint::behavior::manual_change::is_same_image;
 use swarm_plan_lint::behavior::running_commit::HistoryGap;
 
 use crate::change::history::versions::{CommittedVersion, StackVersions};

@@ -6,8 +6,8 @@ use std::path::Path;
 use std::sync::Arc;
 
 use swarm_plan_core::cluster::running::RunningService;
+use swarm_plan_core::image::build::tag_of;
 use swarm_plan_core::swarm::convert::IMAGE_LABEL;
-use swarm_plan_lint::behavior::manual_change::tag_of;
 use swarm_plan_lint::behavior::running_commit::{CommitLabel, RunningCommit};
 
 use crate::change::history::versions::{CommittedVersion, StackVersions};

@@ -57,6 +57,7 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::image::recognize_image;
 use swarm_plan_core::limit::Limit;
+use swarm_plan_core::shell::program_name as file_name;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::field::{FieldValue, has_unknown, known_items};
 use swarm_plan_core::stack::file_support::file_reader;
@@ -407,10 +408,6 @@ fn is_mounted_somewhere(path: &str, service: &Service) -> bool {
     let end = format!("/{}", path.trim_start_matches("./").trim_start_matches("../"));
     may_exist(service, &end)
         || (path.contains('/') && service.secrets.iter().any(|it| secret_path(it).ends_with(&end)))
-}
-
-fn file_name(path: &str) -> &str {
-    path.rsplit('/').next().unwrap_or(path)
 }
 
 /// The directories in which a container has files that nobody mounts.

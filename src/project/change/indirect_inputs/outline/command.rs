@@ -2,6 +2,7 @@
 
 use swarm_plan_core::shell::command::{Redirect, ShellCommand, SimpleCommand};
 use swarm_plan_core::shell::{parse, quote, without_wrappers};
+use swarm_plan_lint::deploy_tools::shell_file::unquoted;
 
 use crate::change::indirect_inputs::names::paths;
 use crate::repository::discovery::base::path;
@@ -185,8 +186,4 @@ fn bare(word: &str) -> &str {
 
 pub(super) fn simple(command: &ShellCommand) -> Option<&SimpleCommand> {
     if let ShellCommand::Simple(it) = command { Some(it) } else { None }
-}
-
-pub(super) fn unquoted(word: &str) -> &str {
-    ['"', '\''].into_iter().find_map(|it| word.strip_circumfix(it, it)).unwrap_or(word)
 }

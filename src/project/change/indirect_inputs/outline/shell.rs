@@ -10,9 +10,10 @@ use std::slice::from_ref;
 use rustc_hash::FxBuildHasher;
 use swarm_plan_core::shell::command::{Redirect, ShellCommand, SimpleCommand};
 use swarm_plan_core::shell::{WrapperTarget, parse, without_wrappers};
+use swarm_plan_lint::deploy_tools::shell_file::unquoted;
 
 use crate::change::indirect_inputs::outline::command::{
-    ParsedCommand, deploy_start, has_docker_command, is_read_only_program, simple, unquoted,
+    ParsedCommand, deploy_start, has_docker_command, is_read_only_program, simple,
 };
 use crate::change::indirect_inputs::outline::syntax_error::{
     SyntaxError, SyntaxErrorPosition, line_index,

@@ -8,6 +8,7 @@ use std::hash::{BuildHasher, Hash};
 use std::path::Path;
 
 use rustc_hash::FxBuildHasher;
+pub(crate) use swarm_plan_core::shell::deploy::is_yaml;
 
 use crate::repository::disk::{below, is_tidy, normalize_path};
 
@@ -111,11 +112,6 @@ pub(crate) fn is_temporary(path: &str) -> bool {
 /// `*.y*ml` and `cp stack.yml out`.
 pub(crate) fn mentions_yaml(text: &str) -> bool {
     text.contains(".y")
-}
-
-/// Whether a path has the extension of a YAML file.
-pub(crate) fn is_yaml(path: &str) -> bool {
-    matches!(path.rsplit_once('.'), Some((_, "yml" | "yaml")))
 }
 
 /// Returns whether the name of a file says that it is a template.
