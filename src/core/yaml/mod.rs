@@ -19,6 +19,7 @@ pub mod emit;
 pub mod format;
 mod graph;
 mod lexeme;
+pub mod line_shape;
 mod node;
 mod outline;
 mod piece;

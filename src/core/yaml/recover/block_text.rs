@@ -6,11 +6,12 @@
 use std::iter::successors;
 
 use super::SyntaxErrorCause;
-use super::indentation::{USUAL_STEP, is_entry, parent_of_text};
+use super::indentation::{is_entry, parent_of_text};
 use super::lines::RecoveryLine;
 use super::patch::RepairEdit;
 use super::repairs::RepairCandidate;
 use super::slips::SlipKind;
+use crate::yaml::line_shape::USUAL_STEP;
 
 /// The most lines that are searched for the start or the end of a block.
 const MAX_LINES: usize = 2_000;

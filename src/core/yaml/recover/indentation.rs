@@ -12,6 +12,7 @@ use super::lines::RecoveryLine;
 use super::patch::RepairEdit;
 use super::repairs::RepairCandidate;
 use super::slips::has_key;
+use crate::yaml::line_shape::{LineShape, LineValue, USUAL_STEP};
 
 /// The number of lines that are considered above a failure.
 const LINES_ABOVE: usize = 200;
@@ -22,87 +23,20 @@ const LINES_BELOW: usize = 30;
 /// The maximum number of moves that are proposed.
 const MAX_MOVES: usize = 4;
 
-/// The number of spaces for each level, if the input does not show it.
-pub(super) const USUAL_STEP: usize = 2;
+type Row<'t> = LineShape<'t, RecoveryLine<'t>>;
 
-/// The shape of a line that has content.
-#[derive(Clone, Copy)]
-struct Row<'t> {
-    line: RecoveryLine<'t>,
-    indent: usize,
-    /// The width of the `- ` of a list item, and otherwise 0.
-    dash: usize,
-    key: Option<&'t str>,
-    value: Value,
-}
-
-/// The kind of value after the key or the dash of a line.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Value {
-    /// Nothing, so that a mapping or a list can follow.
-    Absent,
-    /// `|` or `>`, which starts a block scalar.
-    Text,
-    Present,
-}
-
-impl<'t> Row<'t> {
-    /// Reads the shape of a line such as `- name: web` from its text alone, because the file doesn't parse: the width
-    /// of its list dash, its key, and which kind of value follows. A trailing comment is ignored.
-    fn of(line: RecoveryLine<'t>) -> Self {
-        let text = line.text().trim();
-        let text = text.split(" #").next().unwrap_or(text).trim_end();
-        let item = text.strip_prefix("- ").or((text == "-").then_some("")).map(str::trim_start);
-        let rest = item.unwrap_or(text);
-        let entry = rest.split_once(": ").or_else(|| Some((rest.strip_suffix(':')?, "")));
-        // Several words before a colon, as in `echo done: ok`, are taken for text and not for a key.
-        let entry = entry.filter(|(key, _)| !key.contains(' '));
-
-        let mut words = entry.map_or(rest, |(_, value)| value).split_whitespace();
-        // An anchor or a tag, as in `web: &defaults`, is not the value.
-        let value = match words.find(|it| !it.starts_with(['&', '!'])) {
-            None => Value::Absent,
-            Some(word) if word.starts_with(['|', '>']) => Value::Text,
-            Some(_) => Value::Present,
-        };
-
-        // The width includes the spaces after the dash. A lone `-` counts as `- `.
-        let dash = item.map_or(0, |it| (text.len() - it.len()).max("- ".len()));
-        Self { line, indent: line.indent(), dash, key: entry.map(|(key, _)| key), value }
-    }
-
-    fn is_item(&self) -> bool {
-        self.dash > 0
-    }
-
-    /// Whether the line is a key or a list item, rather than part of a scalar.
-    fn is_entry(&self) -> bool {
-        self.is_item() || self.key.is_some()
-    }
-
-    /// Returns the column after the dash.
-    fn column(&self) -> usize {
-        self.indent + self.dash
-    }
-
-    /// Whether `other` is inside this line's block. A list can have the indentation of its key.
-    fn contains(&self, other: &Self) -> bool {
-        let is_key_of_block = !self.is_item() && self.value == Value::Absent;
-        let is_unindented_item = other.indent == self.indent && other.is_item();
-        other.indent > self.indent || (is_key_of_block && is_unindented_item)
-    }
+fn row_of(line: RecoveryLine<'_>) -> Row<'_> {
+    LineShape::of(line, line.indent(), line.text().trim())
 }
 
 /// Whether a line has a key or the dash of a list item.
 pub(super) fn is_entry(line: RecoveryLine) -> bool {
-    line.has_content() && (Row::of(line).is_entry() || has_key(line))
+    line.has_content() && (row_of(line).is_entry() || has_key(line))
 }
 
 /// If a line starts a `|` or `>` block, returns the column of the key or the dash that the text belongs to.
 pub(super) fn parent_of_text(line: RecoveryLine) -> Option<usize> {
-    let row = Row::of(line);
-    let column = if row.key.is_some() { row.column() } else { row.indent };
-    (row.is_entry() && row.value == Value::Text).then_some(column)
+    row_of(line).parent_of_text()
 }
 
 /// A shift of some rows, such that the first of them is indented by `width` spaces.
@@ -148,10 +82,10 @@ struct Rank {
 /// Returns repairs that change the indentation of the line at which parsing failed, or of one above it. The most
 /// likely is first.
 pub(super) fn moves(failed: &RecoveryLine) -> Vec<RepairCandidate> {
-    let mut rows: Vec<Row> = failed.above().take(LINES_ABOVE).map(Row::of).collect();
+    let mut rows: Vec<Row> = failed.above().take(LINES_ABOVE).map(row_of).collect();
     rows.reverse();
     let at = rows.len();
-    rows.extend(std::iter::once(*failed).chain(failed.below().take(LINES_BELOW)).map(Row::of));
+    rows.extend(std::iter::once(*failed).chain(failed.below().take(LINES_BELOW)).map(row_of));
 
     let mut ranked = helpful_moves(&rows, at);
     ranked.sort_by_key(|(rank, _)| *rank);
@@ -229,7 +163,7 @@ fn widths(rows: &[Row], at: usize, step: usize) -> BTreeSet<usize> {
         if above.indent < least {
             least = above.indent;
             widths.extend([above.indent, above.column()]);
-            widths.extend((above.value != Value::Present).then_some(above.column() + step));
+            widths.extend((above.value != LineValue::Present).then_some(above.column() + step));
         }
     }
     widths.remove(&rows[at].indent);
@@ -238,7 +172,7 @@ fn widths(rows: &[Row], at: usize, step: usize) -> BTreeSet<usize> {
 
 /// Returns the most frequent number of spaces by which a mapping is indented below its key.
 fn step(rows: &[Row]) -> usize {
-    let opened = rows.windows(2).filter(|it| it[0].value == Value::Absent && !it[1].is_item());
+    let opened = rows.windows(2).filter(|it| it[0].value == LineValue::Absent && !it[1].is_item());
     let gaps = opened.map(|it| it[1].indent.saturating_sub(it[0].column()));
     let mut gaps: Vec<usize> = gaps.filter(|it| *it > 0).collect();
     gaps.sort_unstable();
@@ -255,7 +189,7 @@ fn irregularity(rows: &[Row], step: usize) -> usize {
     for row in rows {
         while let Some((closed, child)) = open.pop_if(|(parent, _)| !parent.contains(row)) {
             // A line such as `ports:` or `command: |` with nothing below it costs one point.
-            sum += usize::from(closed.value != Value::Present && child.is_none());
+            sum += usize::from(closed.value != LineValue::Present && child.is_none());
         }
         if let Some((parent, first)) = open.last_mut() {
             sum += misfit(row, parent, first.get_or_insert(row), step);
@@ -276,15 +210,17 @@ fn misfit(row: &Row, parent: &Row, first: &Row, step: usize) -> usize {
     match parent.value {
         _ if continues_item => 0,
         // No key or item can be nested under `image: nginx`.
-        Value::Present => ERROR,
+        LineValue::Present => ERROR,
         // The first line of a `|` block sets its indentation. A key in the text is valid, but slightly suspicious.
-        Value::Text if row.indent < first.indent => ERROR,
-        Value::Text => usize::from(row.key.is_some()),
+        LineValue::Text if row.indent < first.indent => ERROR,
+        LineValue::Text => usize::from(row.key.is_some()),
         // Siblings must be aligned, and be all items or all keys.
-        Value::Absent if row.indent != first.indent || row.is_item() != first.is_item() => ERROR,
-        Value::Absent if row.indent == parent.column() + step => 0,
+        LineValue::Absent if row.indent != first.indent || row.is_item() != first.is_item() => {
+            ERROR
+        }
+        LineValue::Absent if row.indent == parent.column() + step => 0,
         // A list may have the indentation of its key.
-        Value::Absent if row.is_item() && row.indent == parent.column() => 0,
-        Value::Absent => STYLE,
+        LineValue::Absent if row.is_item() && row.indent == parent.column() => 0,
+        LineValue::Absent => STYLE,
     }
 }

@@ -56,7 +56,7 @@ pub(super) fn explain_indentation(findings: &mut Vec<Finding>, stack: &Stack, so
         let mut searches = 0..MAX_SEARCHES;
         for row_index in suspect_rows(&file, findings, stack) {
             // An earlier correction already explains this row.
-            if corrected_lines.iter().any(|it| it.contains(&file.rows[row_index].line)) {
+            if corrected_lines.iter().any(|it| it.contains(&file.rows[row_index].line.first)) {
                 continue;
             }
             if searches.next().is_none() {
@@ -137,7 +137,7 @@ fn suspect_rows(file: &SuspectFile, findings: &[Finding], stack: &Stack) -> Vec<
 /// Whether a row is out of line only because of a slip above it, as the second item of a list is if the first has no
 /// dash. YAML then reads both as one string.
 fn follows_slip(file: &SuspectFile, at: usize, stack: &Stack) -> bool {
-    let line = file.rows[at].line;
+    let line = file.rows[at].line.first;
     stack.problems.iter().any(|problem| {
         let StackProblemDetails::Shape(violation) = &problem.fact else { return false };
         let span = violation.span;
@@ -150,7 +150,7 @@ fn follows_slip(file: &SuspectFile, at: usize, stack: &Stack) -> bool {
 /// Whether the key of a row has a plain value that starts on the next line.
 fn has_word_below(file: &SuspectFile, at: usize) -> bool {
     let row = &file.rows[at];
-    row.last_line > row.line && file.lines[row.line].trim_end().ends_with(':')
+    row.line.last > row.line.first && file.lines[row.line.first].trim_end().ends_with(':')
 }
 
 /// Returns the row of a section such as `volumes` that is not at the top level, but is followed by an undeclared name.
@@ -160,9 +160,10 @@ fn indented_section(file: &SuspectFile, name: &UndeclaredName) -> Option<usize> 
         uses.any(|it| line_at(file.text, it.span.start()) == line)
     };
     let rows = &file.rows;
-    let declaration = rows.iter().rposition(|it| it.key == Some(name.name) && !is_use(it.line))?;
+    let declaration =
+        rows.iter().rposition(|it| it.key == Some(name.name) && !is_use(it.line.first))?;
     let at = rows[..declaration].iter().rposition(|it| it.key == Some(name.section.as_str()))?;
-    (rows[at].indent > 0 && rows[at].is_open && !rows[at + 1].is_item()).then_some(at)
+    (rows[at].indent > 0 && rows[at].is_open() && !rows[at + 1].is_item()).then_some(at)
 }
 
 /// A mistake of indentation in a file.
@@ -252,7 +253,7 @@ impl<'a> Mistake<'a> {
         // A rule can also reorder keys. A shift is better if it keeps keys with the children or the parent next to them.
         let next = rows.get(shift.last + 1);
         let regains_children = shift.first == shift.last
-            && rows[shift.first].is_open
+            && rows[shift.first].is_open()
             && next.is_some_and(|it| it.indent > shift.width);
         !regains_children && !shift.is_one_level_deeper(rows)
     }
@@ -270,8 +271,8 @@ impl<'a> Mistake<'a> {
 
         // Point at the key of the first line that moves, or at the dash of a list item.
         let row = &file.rows[shift.first];
-        let start = self.line_start(row.line) + row.indent;
-        let word = file.lines[row.line].split_whitespace().next().unwrap_or_default();
+        let start = self.line_start(row.line.first) + row.indent;
+        let word = file.lines[row.line.first].split_whitespace().next().unwrap_or_default();
         let length = row.key.filter(|_| !row.is_item()).unwrap_or(word).len();
         let changes = changes_between(&file.document.root, &correction.document.root);
 

@@ -2,76 +2,34 @@
 
 use std::ops::RangeInclusive;
 
-/// The number of spaces for each level, if the file does not show it.
-const USUAL_STEP: usize = 2;
+use swarm_plan_core::yaml::line_shape::{LineShape, LineValue, USUAL_STEP};
 
 /// A key or a list item, with the further lines of its scalar value.
+pub(super) type Row<'t> = LineShape<'t, RowLines>;
+
+/// The indexes of the lines of a row.
 #[derive(Clone, Copy)]
-pub(super) struct Row<'t> {
-    /// The index of its first line.
-    pub line: usize,
-    pub last_line: usize,
-    pub indent: usize,
-    /// The width of the `- ` of a list item, and otherwise 0.
-    dash: usize,
-    pub key: Option<&'t str>,
-    /// Whether it has no value on its line, so that a mapping or a list can follow.
-    pub is_open: bool,
+pub(super) struct RowLines {
+    pub first: usize,
+    pub last: usize,
 }
 
-impl<'t> Row<'t> {
-    /// Reads a line of YAML as a key, a list item, or both, as in `- target: 80`. Returns `None` for any other line.
-    ///
-    /// `content` is the line without its indentation. The flag in the result says whether it starts a block scalar, as
-    /// `command: |` does.
-    fn parse(line: usize, indent: usize, content: &'t str) -> Option<(Self, bool)> {
-        // Drop a trailing comment.
-        let text = content.split(" #").next().unwrap_or(content).trim_end();
-        let item = text.strip_prefix("- ").or((text == "-").then_some("")).map(str::trim_start);
-        let rest = item.unwrap_or(text);
-        let entry = rest.split_once(": ").or_else(|| Some((rest.strip_suffix(':')?, "")));
-        // Text such as `echo a: b` or `{a: b}` is taken for a value, despite its colon.
-        let entry = entry.filter(|(key, _)| !key.contains(' ') && !key.starts_with(['[', '{']));
-        if item.is_none() && entry.is_none() {
-            return None;
-        }
-
-        let mut words = entry.map_or(rest, |(_, value)| value).split_whitespace();
-        // An anchor or a tag is not a value: a block can still follow `web: &base`.
-        let value = words.find(|it| !it.starts_with(['&', '!']));
-        let row = Self {
-            line,
-            last_line: line,
-            indent,
-            // A dash that is alone on its line counts as wide as `- `.
-            dash: item.map_or(0, |it| (text.len() - it.len()).max("- ".len())),
-            key: entry.map(|(key, _)| key),
-            is_open: value.is_none(),
-        };
-        Some((row, value.is_some_and(|it| it.starts_with(['|', '>']))))
+/// Reads a line without its indentation, if it is a key or a list item.
+fn row_of(line: usize, indent: usize, content: &str) -> Option<Row<'_>> {
+    let mut row = LineShape::of(RowLines { first: line, last: line }, indent, content);
+    // `{cpus: 1}` is one value, and its indentation says nothing about `cpus`.
+    if row.key.is_some_and(|it| it.starts_with(['[', '{'])) {
+        row = Row { key: None, value: LineValue::Present, ..row };
     }
+    row.is_entry().then_some(row)
+}
 
-    pub(super) fn is_item(&self) -> bool {
-        self.dash > 0
-    }
-
-    /// Returns the column after the dash.
-    pub(super) fn column(&self) -> usize {
-        self.indent + self.dash
-    }
-
-    /// Whether `other` can be inside this row's block. A list can have the indentation of its key.
-    pub(super) fn contains(&self, other: &Self) -> bool {
-        let takes_list = self.is_open && !self.is_item();
-        other.indent > self.indent || (other.indent == self.indent && other.is_item() && takes_list)
-    }
-
-    /// Returns the row as one level of nesting, or as two if it is a list item with a key.
-    fn levels(self) -> impl Iterator<Item = Self> {
-        let has_both = self.is_item() && self.key.is_some();
-        let key = has_both.then(|| Self { indent: self.column(), dash: 0, ..self });
-        std::iter::once(Self { is_open: self.is_open || has_both, ..self }).chain(key)
-    }
+/// Returns a row as one level of nesting, or as two if it is a list item with a key.
+fn levels(row: Row<'_>) -> impl Iterator<Item = Row<'_>> {
+    let has_both = row.is_item() && row.key.is_some();
+    let outer = if has_both { Row { value: LineValue::Absent, ..row } } else { row };
+    let key = has_both.then(|| Row { indent: row.column(), dash: 0, ..row });
+    std::iter::once(outer).chain(key)
 }
 
 /// Returns the rows of a file, or `None` if it is indented with tabs.
@@ -94,17 +52,13 @@ pub(super) fn rows<'t>(lines: &[&'t str]) -> Option<Vec<Row<'t>>> {
             return None;
         }
 
-        if let Some((row, starts_scalar)) =
-            Row::parse(line, indent, content).filter(|_| !is_in_scalar)
-        {
-            // The text of `- command: |` is indented relative to the key, and that of `- |` relative to the dash.
-            let column = if row.key.is_some() { row.column() } else { row.indent };
-            scalar_parent_column = starts_scalar.then_some(column);
+        if let Some(row) = row_of(line, indent, content).filter(|_| !is_in_scalar) {
+            scalar_parent_column = row.parent_of_text();
             rows.push(row);
         } else if let Some(previous_row) = rows.last_mut() {
-            previous_row.last_line = line;
+            previous_row.line.last = line;
             // This line is the row's value, so the row cannot take children any more.
-            previous_row.is_open = false;
+            previous_row.value = LineValue::Present;
         }
     }
     Some(rows)
@@ -149,7 +103,7 @@ impl Alignment {
 
         for (row_index, row) in rows.iter().enumerate() {
             // A row such as `- target: 80` has two levels: the list item, and the key within it.
-            for level in row.levels() {
+            for level in levels(*row) {
                 while ancestors.pop_if(|(parent, _)| !parent.contains(&level)).is_some() {}
                 let fits = match ancestors.last_mut() {
                     // The top level must be a mapping at the left margin.
@@ -166,7 +120,7 @@ impl Alignment {
                             if level.is_item() { &mut list_steps } else { &mut mapping_steps };
                         // Below a list item, the distance usually comes from the width of `- `, so it is not counted.
                         steps.extend((!parent.is_item()).then_some(level.indent - parent.indent));
-                        parent.is_open
+                        parent.is_open()
                     }
                 };
                 first_misfit = first_misfit.or((!fits).then_some(row_index));
@@ -196,7 +150,7 @@ pub(super) fn lines_of_objects(
     step: usize,
 ) -> RangeInclusive<usize> {
     let starts_object = |it: &Row| it.indent <= step && !it.is_item();
-    let start = rows[..=first].iter().rfind(|it| starts_object(it)).map_or(0, |it| it.line);
+    let start = rows[..=first].iter().rfind(|it| starts_object(it)).map_or(0, |it| it.line.first);
     let next = rows[last + 1..].iter().find(|it| starts_object(it));
-    start..=next.map_or(usize::MAX, |it| it.line - 1)
+    start..=next.map_or(usize::MAX, |it| it.line.first - 1)
 }

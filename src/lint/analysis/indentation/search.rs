@@ -66,8 +66,8 @@ impl<'a> SuspectFile<'a> {
 
     /// Returns the index of the row that has this line.
     pub(super) fn row_at(&self, line: usize) -> Option<usize> {
-        let index = self.rows.partition_point(|it| it.last_line < line);
-        (self.rows.get(index)?.line <= line).then_some(index)
+        let index = self.rows.partition_point(|it| it.line.last < line);
+        (self.rows.get(index)?.line.first <= line).then_some(index)
     }
 
     /// Searches for the correction of wrong indentation near the row with the index `row_index`. Returns `None` if no
@@ -131,7 +131,7 @@ impl<'a> SuspectFile<'a> {
         } else if self.alignment.first_misfit.is_some() {
             faults.count() <= self.faults.count() && faults.lines.is_subset(&self.faults.lines)
         } else {
-            faults.is_part_of(&self.faults) && !faults.lines.contains(&self.rows[at].line)
+            faults.is_part_of(&self.faults) && !faults.lines.contains(&self.rows[at].line.first)
         }
     }
 
@@ -156,7 +156,7 @@ impl<'a> SuspectFile<'a> {
             // A shift to the left is believable, except for a key that is valid where it is, and has neither a value
             // (`is_open`) nor children. Such an empty key would pass as the name of a network or a volume, whatever it
             // was meant to be.
-            return !is_valid_before_shift || !row.is_open || has_children;
+            return !is_valid_before_shift || !row.is_open() || has_children;
         }
         // The rest is about shifts to the right. There is no reason to indent a key that is valid where it is, or lines
         // that have no fault.
@@ -190,6 +190,6 @@ fn path_to<'t>(rows: &[Row<'t>], at: usize) -> Vec<&'t str> {
 
 /// Returns the steps that a row adds to the path of its children, innermost first.
 fn steps_upward<'t>(row: &Row<'t>) -> impl Iterator<Item = &'t str> + use<'t> {
-    let key = row.key.filter(|_| row.is_open || !row.is_item());
+    let key = row.key.filter(|_| row.is_open() || !row.is_item());
     key.into_iter().chain(row.is_item().then_some("*"))
 }

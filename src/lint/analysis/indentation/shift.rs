@@ -61,7 +61,7 @@ impl Shift {
 
     /// Returns the indexes of the lines that move.
     pub(super) fn lines(self, rows: &[Row]) -> RangeInclusive<usize> {
-        rows[self.first].line..=rows[self.last].last_line
+        rows[self.first].line.first..=rows[self.last].line.last
     }
 
     /// Returns the new indentation of a line that moves.
@@ -173,7 +173,7 @@ fn widths(rows: &[Row], at: usize, step: usize) -> BTreeSet<usize> {
     widths.extend(rows.get(at + 1).map(|it| it.indent));
     for above in successors(at.checked_sub(1), |it| parent(rows, *it)).map(|it| rows[it]) {
         widths.extend([above.indent, above.column()]);
-        widths.extend(above.is_open.then_some(above.column() + step));
+        widths.extend(above.is_open().then_some(above.column() + step));
     }
     widths.remove(&rows[at].indent);
     widths
