@@ -142,6 +142,22 @@ fn one_module_decides_whether_a_finding_is_new() {
 }
 
 /// `src/lint/rules/list.rs` has every rule file and every row of the table of refusals.
+/// Rules state a level with `at_least` and `at_most`, and `decide` settles it. The other files only change a copy.
+#[test]
+fn few_modules_assign_a_severity() {
+    let mut assigning = files_with(r"\.severity = ", &["finding.severity = level;"]);
+    assigning.sort();
+    let allowed = [
+        "cli/check/fix.rs",
+        "cli/verdicts/gate.rs",
+        "lint/rules/framework/assumption.rs",
+        "lint/rules/framework/finding/mod.rs",
+        "lsp/diagnostics.rs",
+        "project/deploy/report/baseline.rs",
+    ];
+    assert_eq!(assigning, allowed, "use `at_least` or `at_most`");
+}
+
 #[test]
 fn rules_are_listed_by_their_files() {
     let folder = root().join("src/lint/rules");

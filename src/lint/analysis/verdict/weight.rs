@@ -149,8 +149,7 @@ impl ProblemAssessment {
     /// Joins the weight with the `same` finding of `check`, in a CI job that fails at the level `fail_on`. Both get the
     /// higher severity, because each analysis lowers a finding only if it lacks evidence. Whatever `check` lists counts.
     pub fn joined_with(self, same: &mut Finding, fail_on: Severity) -> Self {
-        let severity = self.severity.max(same.severity);
-        same.severity = severity;
+        let severity = same.at_least(self.severity).severity;
         let blame = if severity >= fail_on { Blame::Change } else { self.blame };
         Self { severity, blame, ..self }
     }

@@ -129,7 +129,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     // A new major version of a database can reject or convert its data. That case is raised here, and the rule itself
     // has the lower level, so that a level in the settings applies to all images.
     if is_database_with_data(service) {
-        finding.severity = Severity::Warning;
+        finding.at_least(Severity::Warning);
     }
 }
 

@@ -30,7 +30,7 @@ use crate::deploy::report::{RepositoryReport, StackReport};
 fn settle_age(finding: &mut Finding, age: Age) {
     finding.stage.age = age;
     if finding.is_new() {
-        finding.severity = finding.highest_level();
+        finding.at_least(finding.highest_level());
     }
 }
 
