@@ -218,10 +218,12 @@ impl RepositoryChange {
         self.gaps.remove_files(|file| checked_files().any(|it| it == file));
         lost_inputs::add_broken_commands(&mut self.gaps, &self.broken);
 
+        // If the user names the stacks, as in `diff -c shop.yml`, the commands of other stacks get no finding.
         let compares_whole_directory = request.directory.is_some();
         if !compares_whole_directory {
             self.broken.retain(|command| today.chosen.iter().any(|it| command.is_of(it)));
         }
+        // An edited file that seems to be for Compose must leave "Not checked" before it can get a finding.
         self.set_aside_local_files(request, project);
         self.loose = self.loose_findings(request, today, project);
     }
@@ -348,6 +350,7 @@ impl RepositoryChange {
                 *relation = ChangeProximity::Unaffected;
                 continue;
             }
+            // Another swarm is only out of reach if the stack's own inputs are known to be unchanged.
             let is_out_of_reach = self.only_neighbors_differ
                 && changed_deploys.iter().all(|it| it.site().is_apart_from(deploy.site()));
             if !is_out_of_reach {

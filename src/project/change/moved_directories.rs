@@ -33,7 +33,11 @@ pub(super) fn find(
     moved.map(|(old, new)| (old.to_owned(), new.to_owned())).collect()
 }
 
-/// Returns each source of a bind mount that may have data and is no longer mounted, with each that may replace it.
+/// Returns the candidates for a move, as pairs of an old and a new source. If `./boards:/data` becomes
+/// `./ops/boards:/data`, these are the paths of `boards` and `ops/boards`.
+///
+/// The old source must be one that the service no longer mounts, and that may have data, since no other move could be
+/// mistaken for a loss of data.
 fn replaced_sources<'a>(diff: &Diff<'a>) -> BTreeSet<(&'a str, &'a str)> {
     fn binds(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
         spec.task_template.container_spec.mounts.iter().filter(|it| it.has_type(MountType::Bind))
@@ -41,11 +45,16 @@ fn replaced_sources<'a>(diff: &Diff<'a>) -> BTreeSet<(&'a str, &'a str)> {
 
     let mut pairs = BTreeSet::new();
     for new in diff.specs.services.values().filter(|it| binds(it).next().is_some()) {
-        // A service with a new name can continue any other, but then it keeps the target.
+        // A service with a new name might be any old one that was renamed.
         let namesake = diff.running.service(&new.name).map(|it| &it.spec);
-        let others = diff.running.services.values().take_while(|_| namesake.is_none());
-        for old in namesake.into_iter().chain(others.map(|it| &it.spec)) {
-            for before in binds(old).filter(|old| binds(new).all(|it| it.source != old.source)) {
+        let predecessors: Vec<&ServiceSpec> = match namesake {
+            Some(old) => vec![old],
+            None => diff.running.services.values().map(|it| &it.spec).collect(),
+        };
+        let is_dropped = |mount: &Mount| binds(new).all(|it| it.source != mount.source);
+        for old in predecessors {
+            for before in binds(old).filter(|it| is_dropped(it)) {
+                // Without a common name, only the same target links two mounts.
                 let successors = binds(new)
                     .filter(|after| namesake.is_some() || after.target == before.target)
                     .filter(|_| data_mounts(old).any(|it| it == before));
@@ -76,10 +85,12 @@ impl Trees<'_> {
         })
     }
 
-    /// Like [`Self::has_moved`], for paths from the root.
+    /// Whether the directory `from` has moved to `to` with all its files, as after `git mv boards ops/boards`. Both
+    /// paths are relative to the root of the repository.
     fn has_moved_in_repository(&self, from: &Path, to: &Path) -> bool {
         let [before, after] = [from, to].map(|it| self.root.join(it));
-        // A directory can move into one of its own, as `boards` does to `boards/sales`.
+        // Anything that remains in the old directory may be data, except for hidden files and the way to the new one:
+        // `boards` can move to `boards/sales`.
         let is_left_over = |name: &String| {
             !name.starts_with('.') && !after.starts_with(before.join(name.trim_end_matches('/')))
         };
@@ -91,6 +102,7 @@ impl Trees<'_> {
 
         match self.old {
             Some(old) => self.has_all_files(old, &before, &after),
+            // A running swarm has no files to compare with, so they come from the Git history.
             None => self
                 .before_removal(from)
                 .is_some_and(|old| self.has_all_files(&old, &before, &after)),
@@ -108,8 +120,8 @@ impl Trees<'_> {
         Revision::open(self.root, &name).or_log("a moved directory counts as data")?
     }
 
-    /// Whether the files that the tree `old` has in `before` are now in `after`, and nothing shows that a service has
-    /// written others.
+    /// Whether the files that the tree `old` has in the directory `before` are now in `after`, and nothing suggests
+    /// that a service writes its own files there. `git mv` would leave those behind on the nodes.
     fn has_all_files(&self, old: &dyn Files, before: &Path, after: &Path) -> bool {
         let committed = old.committed(before);
         let (placeholders, content): (Vec<&PathBuf>, Vec<_>) =
@@ -119,19 +131,29 @@ impl Trees<'_> {
         let has_arrived = |file: &&PathBuf| {
             file.strip_prefix(before).is_ok_and(|name| self.new.size(&after.join(name)).is_ok())
         };
+        if !content.iter().any(has_arrived) {
+            return false;
+        }
+
+        // A directory with only `uploads/.gitkeep` exists so that the service can fill it.
         let keeps_empty_directory = |file: &&PathBuf| {
             let is_alone = |directory: &Path| !content.iter().any(|it| it.starts_with(directory));
             file_name(file).starts_with('.') && file.parent().is_some_and(is_alone)
         };
-        content.iter().any(has_arrived)
-            && !placeholders.iter().any(keeps_empty_directory)
-            && !committed
-                .iter()
-                .any(|it| is_data_file(&file_name(it)) || it.ends_with(".gitignore"))
-            // A pattern for all directories, such as `*.db`, keeps a database out of Git.
-            && !Disk.file_names(after).iter().any(|it| is_data_file(it))
-            && !has_ignore_rule_for(before, old)
-            && !has_ignore_rule_for(after, self.new)
+        if placeholders.iter().any(keeps_empty_directory) {
+            return false;
+        }
+
+        // A service writes to a file such as `charts.db`, and a `.gitignore` expects files that Git doesn't have.
+        if committed.iter().any(|it| is_data_file(&file_name(it)) || it.ends_with(".gitignore")) {
+            return false;
+        }
+        // A pattern for all directories, such as `*.db`, keeps a database out of Git, so look at the disk too.
+        if Disk.file_names(after).iter().any(|it| is_data_file(it)) {
+            return false;
+        }
+        // An ignore rule that points into the directory, such as `boards/drafts/`, suggests a service writes there.
+        !has_ignore_rule_for(before, old) && !has_ignore_rule_for(after, self.new)
     }
 }
 

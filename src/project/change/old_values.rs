@@ -44,11 +44,15 @@ struct ExplainedValue {
     unchanged: Vec<Range<usize>>,
 }
 
-/// Returns the old values of the variables that a change edits. It must have been `judged` on the swarm as it was read.
+/// Returns the running values of the environment variables that a change edits, as far as a report may show them.
+///
+/// A running value could be a password that was never in the repository, so only the parts that a commit has are shown.
+/// The change must have been `judged` on the swarm as it was read.
 pub(super) fn of(judged: ReportableChange, show_secrets: bool) -> OldValues {
     let histories = judged.outcome.report.change.iter().flat_map(|it| it.running.services.values());
     let committed: BTreeSet<&CommittedValue> =
         histories.flat_map(|it| &it.committed_values).collect();
+    // The values of earlier stack files need no commit to explain them.
     let Some(diff) = judged.outcome.diff.as_ref().filter(|it| it.running.is_real_swarm()) else {
         return OldValues::new();
     };
@@ -62,10 +66,11 @@ pub(super) fn of(judged: ReportableChange, show_secrets: bool) -> OldValues {
         for field in &change.fields {
             let Some((name, running)) = running_variable(field) else { continue };
             let best = best_match(committed.iter().copied(), field, judged).or_else(|| {
-                // A hash fits any text with an unknown variable, so the search for the running commit stops too early.
-                let is_stopped = StoredHash::read(running).is_some()
+                // A snapshot has only a hash of the value. That fits any text with an unknown variable, so the search
+                // for the running commit can stop at the wrong one. Try the last few commits too.
+                let may_have_wrong_commit = StoredHash::read(running).is_some()
                     && variables_in(field, judged).next().is_some();
-                let history = judged.prepared.context.history.filter(|_| is_stopped)?;
+                let history = judged.prepared.context.history.filter(|_| may_have_wrong_commit)?;
                 best_match(history.recent_values(change.key.as_ref()?).iter(), field, judged)
             });
             let Some(best) = best else { continue };
@@ -73,7 +78,7 @@ pub(super) fn of(judged: ReportableChange, show_secrets: bool) -> OldValues {
             let place = FieldPlace::of(field, name);
             let [for_person, for_program] = [Reader::Person, Reader::Program]
                 .map(|it| mask.committed(place, &best.text, &best.private, &best.unchanged, it));
-            // A row has its own way to say that all of a value is hidden.
+            // Leave out a value that is masked completely, because the report has its own wording for that.
             if for_program != MASK {
                 let is_hidden = for_program != best.text;
                 let key = (change.name.clone(), field.path.clone());
@@ -118,7 +123,10 @@ fn best_match<'c>(
         .min_by_key(ExplainedValue::private_bytes)
 }
 
-/// Matches the `running` value of a `field` with a `committed` one.
+/// Matches the `running` value of a `field` with a `committed` one, and finds the parts that must be masked. Returns
+/// `None` if they don't match.
+///
+/// For example, the committed `redis://:${PASSWORD}@cache` explains all of `redis://:hunter2@cache` but `hunter2`.
 fn explain(
     committed: &CommittedValue,
     running: &str,
@@ -129,6 +137,7 @@ fn explain(
         judged.prepared.context.request.environment.get(&variable.name)
     };
 
+    // A snapshot has only a hash. Try to recover its text by filling in today's values or the committed ones.
     let text = match StoredHash::read(running) {
         Some(hash) => {
             let guesses = [
@@ -142,16 +151,20 @@ fn explain(
 
     let mut private = Vec::new();
     let mut unchanged = Vec::new();
-    let rule = judged.hidden.private.as_ref();
+    let private_text = judged.hidden.private.as_ref();
     for (variable, range) in committed.variables.iter().zip(committed.ranges_in(&text)?) {
         let value = &text[range.clone()];
         let is_committed = variable.public_value.as_deref() == Some(value);
+        // `VERIFY_TOKEN=false` only sounds secret.
         let is_switch = is_secret_name(&variable.name) && is_switched(&variable.name, value);
-        let is_public =
-            (is_committed || is_switch) && !rule.is_some_and(|it| it.has_running_password(value));
+        // Even a committed value stays hidden if it is also a part of a password in the swarm.
+        let is_public = (is_committed || is_switch)
+            && !private_text.is_some_and(|it| it.has_running_password(value));
         if is_public || value.is_empty() {
             continue;
         }
+        // If the new value gets the same text from the same variable, it is masked only as far as it is there. A
+        // variable with a name such as `DB_PASSWORD` is always hidden.
         let is_unchanged = today(variable).is_some_and(|it| it == value)
             && variables_in(field, judged).any(|it| *it == variable.name)
             && !is_secret_name(&variable.name);

@@ -321,6 +321,7 @@ impl ChangedPaths {
         match access {
             // Such a file can explain a finding, but is not an input of the deploy.
             FileAccess::Hint => self.has(path).then_some(ChangeProximity::Bystander),
+            // A `.gitignore` in any parent directory can alter the answer, but Docker doesn't read that file either.
             FileAccess::IsIgnored => {
                 let mut parents =
                     path.ancestors().skip(1).take_while(|it| it.starts_with(&self.root));
@@ -344,12 +345,14 @@ impl ChangedPaths {
     /// `nginx.conf`, or `VERSION` in `TAG=$(cat VERSION)`.
     fn has_unread_input(&self, deploy: ChangedDeploy, stack: &Stack) -> bool {
         let old = self.base.as_deref().map(|it| it as &dyn Files);
+        // The hook is given the changed files, so one of them inside a mounted directory settles it.
         let has_given_path =
             |source: &PathBuf| source.starts_with(&self.root) && self.is_given_below(source);
         if deploy.bind_mount_sources(stack, old).iter().any(has_given_path) {
             return true;
         }
 
+        // The other tests compare with the base, and cannot find anything if only the prose of documents has changed.
         let Some(base) = old else { return false };
         if self.is_only_prose() {
             return false;

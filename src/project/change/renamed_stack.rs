@@ -29,8 +29,10 @@ impl ChangeBase {
         let files = &self.stacks.chosen[old_index].source.files;
         let new = &today[index];
 
-        // Several stacks can be deployed from the same files, each to its own swarm.
+        // If one of today's deploys may still use the old name, that stack might not be left behind.
         let removed = self.removed.iter().filter(|it| !it.may_keep_name);
+        // Several stacks can be deployed from the same files, each to its own swarm. One that the new deploy first
+        // removes with `docker stack rm` doesn't keep running.
         let old = removed.map(|it| &self.stacks.chosen[it.index]).find(|old| {
             old.source.files == *files && shares_swarm(old, new) && !is_removed_by(old, new)
         })?;

@@ -76,12 +76,14 @@ impl WrittenStack {
             for section in SECTIONS {
                 let objects = file.document.root.get(section).and_then(Node::as_map);
                 for entry in objects.iter().flat_map(|it| &it.entries) {
-                    let object = Setting::read(&entry.node, "", 0, sources);
+                    // The paths of settings, such as `deploy.replicas`, start at the object.
+                    let (path, depth) = ("", 0);
+                    let object = Setting::read(&entry.node, path, depth, sources);
                     merge_entry(
                         &mut written.objects,
                         (section, entry.key.text.clone()),
                         object,
-                        "",
+                        path,
                     );
                 }
             }

@@ -70,18 +70,20 @@ impl StackDeploy {
         self
     }
 
-    /// Deploys with the script that this run writes. It stands where `docker stack deploy` stood, so it has the variables
-    /// of this shell.
+    /// Adapts the deploy to `diff --script`, which writes a script that releases the stack in steps. That script takes
+    /// the place of `docker stack deploy`, so it has the variables of this shell and not those of a discovered script.
     pub fn with_release_script(mut self) -> Self {
         self.options.has_only_given_variables = true;
         let method = &mut self.own_source().method;
         method.waits_for_tasks = false;
         method.release = ReleaseMode::StepsOfThisRun;
+        // If the repository deploys the stack in another way, what is known about that command still applies.
         if !self.is_deployed_by_script() {
             return self;
         }
 
-        // This run is the deploy. What precedes it in its script has happened, and other commands don't count.
+        // The repository's own deploy command is `diff --script`, so this run is the deploy. Earlier steps, such as
+        // `docker stack rm`, have already happened, and the files go to Docker as they are.
         self.options.strict = true;
         let method = &mut self.own_source().method;
         method.tool = Some(Tool::Docker);
@@ -128,6 +130,7 @@ impl StackDeploy {
         self.options.has_known_inputs = true;
 
         let source = self.own_source();
+        // A file that the repository doesn't deploy may run on several nodes, even if nothing there suggests it.
         source.node_signs.is_complete = source.evidence == DeployEvidence::Deployed;
         // The guesses about what the deploy supplies are dropped. What stays is true whoever names the files.
         let guessed = std::mem::take(&mut source.unknown);
@@ -217,8 +220,8 @@ impl StackDeploy {
         self
     }
 
-    /// Returns this deploy, whose paths are absolute, with the settings and the inventory of another tree. Fails if
-    /// the settings cannot be read.
+    /// Returns this deploy with the settings and the node inventory that apply to it in another tree, such as an
+    /// earlier commit. Its paths must be absolute. Fails if the settings cannot be read.
     pub(crate) fn configured_in(
         self,
         project: &mut Project,
@@ -227,6 +230,7 @@ impl StackDeploy {
     ) -> Result<Self, InputError> {
         let directory = self.directory()?;
         let configuration = project.configuration(&directory, files)?;
+        // Clear what the previous settings gave, since the other tree may have no settings file to replace it.
         let options = RunOptions {
             levels: Levels::default(),
             settings: None,

@@ -9,7 +9,8 @@ use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::value::image;
 use swarm_plan_lint::analysis::PreparedDeploy;
 
-/// Returns the reason for each such service, by its name in the swarm.
+/// Explains for each service why a deploy changes the digest of its image although the stack file names the same one,
+/// as when `nginx:1.27` points to a newer build. The keys are the names of the services in the swarm.
 pub fn reasons(
     prepared: &PreparedDeploy,
     running: &DeployedState,
@@ -18,6 +19,7 @@ pub fn reasons(
     let reasons = stack.services.iter().filter_map(|service| {
         let new = specs.services.get(&service.name.value)?;
         let old = &running.services.get(&new.name)?.spec;
+        // This label has the image as the stack file wrote it. An edit of that needs no explanation.
         if old.labels.get(IMAGE_LABEL) != new.labels.get(IMAGE_LABEL) {
             return None;
         }

@@ -30,7 +30,8 @@ pub(super) fn with_env_placeholders(
     Ok(with_filled_unknown(environment.with_env_placeholders(placeholders), workspace))
 }
 
-/// Adds the text that the setting `placeholders` matches in the env files of a deploy and of its services.
+/// Searches the env files of a deploy and of its services for the `placeholders` that the settings declare, such as
+/// `{{ region }}`, and records them in `templates`. These are parts of values that the deploy fills in.
 fn add_declared(
     EnvPlaceholders(templates): &mut EnvPlaceholders,
     deploy: &StackDeploy,
@@ -40,6 +41,7 @@ fn add_declared(
     // Loading the stack reports a file that cannot be read.
     let read =
         |path: &Path| source::FileKind::Other.decode(&workspace.files.read_hint(path).ok()?).ok();
+    // A stack file from a pipe can be read only once, so it is not searched for `env_file` entries.
     let stack_texts = deploy
         .source
         .files
@@ -47,6 +49,8 @@ fn add_declared(
         .filter(|_| deploy.is_repeatable())
         .filter_map(|it| read(&full_path(it)));
     let of_services = stack_texts.flat_map(|it| env_files_in(&it));
+    // A file is *loaded* if the deploy interpolates the stack with it, which it doesn't with the `env_file` of a
+    // service. If a path occurs several times, the last entry wins.
     let is_loaded_by_path: BTreeMap<_, _> = of_services
         .map(|it| (working_dir.join(it), false))
         .chain(templates.iter().map(|(path, it)| (path.clone(), it.is_loaded)))
@@ -62,6 +66,7 @@ fn add_declared(
             for mark in deploy.source.rendering.marks_in(written) {
                 let value = template.values.entry(name.to_owned()).or_default();
                 value.marks.push(mark.to_owned());
+                // The user has confirmed the placeholder, so it doesn't matter which step fills it in.
                 value.unknown_fill_step = None;
             }
         }

@@ -32,8 +32,12 @@ impl Connection {
         self.matching_destination(deploy).is_some()
     }
 
-    /// Leaves out the `chosen` deploys that go elsewhere, if another chosen environment of their stack goes to this
-    /// manager. If only one of the `others` does, the chosen deploy is marked as being on the wrong swarm.
+    /// Returns the `chosen` deploys that should be compared with the swarm of this manager. `others` are the deploys
+    /// that the user has not chosen.
+    ///
+    /// For example, `shop` has the environments staging and production, and this manager is that of staging. If both
+    /// are chosen, production is left out, because staging is its *rival*. If only production is chosen, it stays, but
+    /// is marked as being on the wrong swarm.
     pub fn narrow(&self, chosen: &[StackDeploy], others: &[StackDeploy]) -> Vec<StackDeploy> {
         let connected_chosen = ConnectedDeploys::among(chosen, self);
         let connected_others = ConnectedDeploys::among(others, self);
@@ -51,7 +55,10 @@ impl Connection {
         kept
     }
 
-    /// Tells each environment that isn't known to go to this manager about the others with its stack name.
+    /// Gives each deploy that isn't known to go to this manager the other environments with its stack name.
+    ///
+    /// If staging and production are both called `shop`, the running `shop` might be either. A value that the other
+    /// environment explains must then not be reported as a manual change.
     fn link_undecided(&self, deploys: &mut [StackDeploy]) {
         let mut by_name: BTreeMap<String, Vec<usize>> = BTreeMap::new();
         for (index, deploy) in deploys.iter().enumerate() {
@@ -135,10 +142,14 @@ impl<'a> ConnectedDeploys<'a> {
     }
 }
 
+/// Describes the mistake of selecting one environment while being connected to the swarm of another, with the
+/// `--context` or `--host` that reaches the right swarm. Returns `None` if `selected` has no known destination.
 fn wrong_swarm(selected: &StackDeploy, connected: &StackDeploy) -> Option<WrongSwarm> {
     let option = match selected.source.environment.destinations.first()? {
         Destination::Context(name) => ("--context", name.clone()),
         Destination::Host(host) => {
+            // Prefer an address from the deploy script, which can have a user and a port: that of the Docker client,
+            // unless it is partly unknown, or else that of an `ssh` login.
             let of_client =
                 selected.source.method.swarm.as_ref().filter(|it| !it.has_placeholder());
             let of_login = || selected.source.routes.iter().find_map(|it| it.ssh_address.clone());
@@ -146,7 +157,7 @@ fn wrong_swarm(selected: &StackDeploy, connected: &StackDeploy) -> Option<WrongS
             ("--host", address.unwrap_or_else(|| format!("ssh://{host}")))
         }
     };
-    // With `-c`, the label is only the name, which both have.
+    // With `-c`, the label is only the stack's name, which both have. The file tells them apart.
     let label = match selected.source.files.last() {
         Some(file) if selected.label() == connected.stack_name() => file.display().to_string(),
         _ => selected.label(),
@@ -154,8 +165,11 @@ fn wrong_swarm(selected: &StackDeploy, connected: &StackDeploy) -> Option<WrongS
     Some(WrongSwarm { selected: label, connected: connected.label(), option })
 }
 
-/// Marks the `chosen` deploys whose inventory is also the nearest for a deploy to another context or host.
+/// Marks the `chosen` deploys whose inventory may describe another swarm, because it is also the nearest one for a
+/// deploy to another context or host. For example, staging and production both find the same `nodes.yml`.
 pub(super) fn mark_shared_inventories(chosen: &mut [StackDeploy], others: &[StackDeploy]) {
+    // An inventory that the user names is no guess, and with `--live` the nodes come from the swarm. A deploy without a
+    // known destination says nothing about the number of swarms.
     let nearest_inventory = |deploy: &StackDeploy| {
         let is_nearest = deploy.swarm.inventory_choice == InventoryChoice::Nearest;
         let has_destination = !deploy.source.environment.destinations.is_empty();
@@ -172,7 +186,8 @@ pub(super) fn mark_shared_inventories(chosen: &mut [StackDeploy], others: &[Stac
                 .extend(deploy.source.environment.destinations.iter().cloned());
         }
     }
-    // Destinations of one kind are sorted next to each other.
+    // Keep the inventories with two different contexts or two different hosts. A context can stand for any host. The
+    // set sorts each kind together, so comparing neighbors is enough.
     destinations.retain(|_, all| {
         all.iter().zip(all.iter().skip(1)).any(|(one, next)| one.differs_from(next))
     });

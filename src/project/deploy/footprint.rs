@@ -79,10 +79,12 @@ impl CreatedObjects {
         [&self.networks, &self.secrets, &self.configs]
     }
 
-    /// Adds the objects to the lists of a swarm. An unknown list stays unknown.
+    /// Adds these networks, secrets and configs to the `existing` ones of a swarm. A list that is `None` is unknown,
+    /// and stays so.
     pub fn add_to(&self, existing: &mut Existing) {
         if let Some(networks) = &mut existing.networks {
             for name in &self.networks {
+                // The value is the scope of the network.
                 networks.entry(name.clone()).or_insert_with(|| "swarm".to_owned());
             }
         }

@@ -68,7 +68,8 @@ impl DeployInputs {
         gaps.add(GapKind::UnreadParts, stack.context.exceeded_limits.all().into_iter().map(gap));
     }
 
-    /// Adds the services that cannot be placed without nodes, and an inventory that was skipped.
+    /// Adds to `gaps`, which reports list under "Not checked", what cannot be verified for lack of facts about the
+    /// nodes. `knows_nodes` is whether the caller has nodes to place tasks on.
     fn add_unknown_nodes(&self, stack: &Stack, knows_nodes: bool, gaps: &mut Gaps) {
         if !knows_nodes {
             let services = stack.services.iter().filter(|it| has_placement_needs(it));
@@ -78,18 +79,21 @@ impl DeployInputs {
             );
         }
 
+        // If the inventory is the output of `docker node ls`, it has no labels or platforms to test constraints on.
         let constraints =
             stack.services.iter().flat_map(parsed_constraints).map(|it| it.constraint);
         let untested = constraints.filter(|it| self.deploy.swarm.inventory.omits(&it.key));
         gaps.add(GapKind::NodeLabels, untested.map(|it| it.key_part.text.clone()));
 
+        // A file with the name of an inventory may have been skipped, for example because it belongs to another tool.
         if self.cluster.is_none() {
             let skipped = self.deploy.swarm.skipped_nodes.as_ref();
             gaps.add(GapKind::UnreadParts, skipped.and_then(skipped_inventory));
         }
     }
 
-    /// Adds an inventory that several swarms share, if the stack takes an external object or a label from it.
+    /// Adds an entry under "Not checked" if the stack relies on an inventory that several swarms share. Staging and
+    /// production can have different secrets and node labels, so one `nodes.yml` may be wrong for either.
     fn add_shared_inventory(&self, stack: &Stack, gaps: &mut Gaps) {
         let InventoryChoice::SharedBySwarms(inventory) = &self.deploy.swarm.inventory_choice else {
             return;
@@ -98,6 +102,8 @@ impl DeployInputs {
         let has_external =
             |objects: &[Named<FileObject>]| objects.iter().any(|it| is_true(&it.external));
         let mut constraints = stack.services.iter().flat_map(parsed_constraints);
+        // External objects are only looked up if the inventory lists that kind. Constraints such as
+        // `node.labels.disk == ssd` are tested against its labels.
         let relies_on_it = (self.existing.secrets.is_some() && has_external(&stack.secrets))
             || (self.existing.configs.is_some() && has_external(&stack.configs))
             || (self.existing.networks.is_some()
@@ -109,7 +115,8 @@ impl DeployInputs {
         );
     }
 
-    /// Adds the required ports if no firewall is described, although there is an inventory or the user asks for them.
+    /// Adds an entry under "Not checked" if `required-port-closed` is on, but cannot run because no node describes its
+    /// `firewall`.
     pub(super) fn add_unknown_firewalls(&self, gaps: &mut Gaps) {
         let rule = &required_port_closed::RULE;
         let levels = &self.deploy.options.levels;
@@ -118,6 +125,7 @@ impl DeployInputs {
             return;
         }
 
+        // Unless the user asks for the rule with `--select`, this is a minor gap, and needs an inventory to point to.
         match &self.deploy.swarm.nodes {
             Some(inventory) => {
                 let weight =
@@ -322,12 +330,14 @@ fn has_overlong_name(stack: &Stack, stack_name: &str) -> bool {
 /// The longest key that leaves room for any usual name of a stack within the 63 characters of a full name.
 const SHORT_KEY: usize = 40;
 
-/// Whether a stack may spell out the full name of one of its services or networks, or has one that may get too long.
+/// Whether a wrong guess about the name of a stack could hide a problem. That is so if its files may spell out a full
+/// name such as `shop_db`, or if a key is so long that the full name might exceed Docker's 63 characters.
 fn depends_on_name(stack: &Stack, sources: &Sources) -> bool {
     let keys =
         stack.services.iter().map(|it| &it.name).chain(stack.networks.iter().map(|it| &it.name));
     let keys: FxHashSet<&str> = keys.map(|it| it.as_str()).chain(["default"]).collect();
-    let ends_in_key = |rest: &str| {
+    // The stack's name is unknown, so any `_` that is followed by a key may be part of a full name.
+    let starts_with_key = |rest: &str| {
         let word = rest
             .bytes()
             .take(SHORT_KEY + 1)
@@ -338,7 +348,7 @@ fn depends_on_name(stack: &Stack, sources: &Sources) -> bool {
     let mut texts = stack.files.iter().map(|it| &sources.get(it.source).text);
     keys.iter().any(|it| it.len() > SHORT_KEY)
         || texts.any(|text| {
-            memchr::memchr_iter(b'_', text.as_bytes()).any(|at| ends_in_key(&text[at + 1..]))
+            memchr::memchr_iter(b'_', text.as_bytes()).any(|at| starts_with_key(&text[at + 1..]))
         })
 }
 
@@ -356,7 +366,7 @@ fn has_placement_needs(service: &Service) -> bool {
 /// lets anything fit there.
 pub fn nodes_without_size(stack: &Stack, cluster: &Cluster) -> BTreeSet<String> {
     let mut names = BTreeSet::new();
-    let incomplete = cluster
+    let incomplete_count = cluster
         .nodes
         .iter()
         .filter(|it| it.nano_cpus.is_none() || it.memory_bytes.is_none())
@@ -364,7 +374,8 @@ pub fn nodes_without_size(stack: &Stack, cluster: &Cluster) -> BTreeSet<String> 
     for service in &stack.services {
         let reserves_cpus = !service.cpu_reservation().is_absent();
         let reserves_memory = !service.memory_reservation().is_absent();
-        if names.len() < incomplete && (reserves_cpus || reserves_memory) {
+        // Matching the constraints is needless once all nodes without a size are listed.
+        if names.len() < incomplete_count && (reserves_cpus || reserves_memory) {
             let nodes =
                 swarm_plan_lint::rules::nodes_matching_constraints(service, cluster).into_iter();
             let unknown = nodes.filter(|it| {

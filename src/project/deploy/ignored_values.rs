@@ -13,8 +13,8 @@ use crate::deploy::footprint::LoadedStack;
 use crate::deploy::{StackDeploy, Workspace, full_path, variables};
 use crate::repository::disk::Disk;
 
-/// Returns the variables in the ignored env files that a `deploy` reads, and hides them in the streams of the program.
-/// `local` is that deploy after it has loaded them, and `sources` are its stack files.
+/// Returns the variables in the Git-ignored env files that a `deploy` reads, and registers their values to be masked in
+/// the program's output. `local` is that deploy after it has loaded these files, and `sources` are its stack files.
 pub(super) fn of_deploy(
     deploy: &StackDeploy,
     local: Option<&StackDeploy>,
@@ -26,12 +26,13 @@ pub(super) fn of_deploy(
     let named: Vec<PathBuf> = named.cloned().collect();
 
     let mut values = BTreeMap::new();
+    // First the files that a deploy script loads, and then those that the user names, as with `--env-file`.
     for (name, value) in in_local_files(deploy, local, workspace) {
         stream::add_loaded_value(&value);
         values.insert(name, value);
     }
     for (name, value) in variables::in_files(&named, deploy, workspace) {
-        // The words of a value that the stack doesn't use would only put masks into our own sentences.
+        // A value that the stack doesn't use is not masked, because its words could also occur in our own messages.
         if sources.all().any(|(_, file)| file.text.contains(&name)) {
             stream::add_named_value(&value);
         }
@@ -53,8 +54,11 @@ fn in_local_files(
     as_written.into_iter().chain(local.into_iter().flat_map(values_only_here)).collect()
 }
 
-/// Returns the values that a `local` deploy has from its ignored files. Reading those as lines of `NAME=value` misses some,
-/// such as Make's `KEY := value`, or an assignment inside a condition.
+/// Returns the variables that a deploy gets from Git-ignored files, which only this machine has. `local` is the deploy
+/// after its script was followed with these files.
+///
+/// Reading the files as lines of `NAME=value` misses some, such as Make's `KEY := value`, or an assignment inside a
+/// condition.
 fn values_only_here(local: &StackDeploy) -> impl Iterator<Item = (String, String)> {
     let source = &*local.source;
     let is_local = |file: &String| source.followed_env_files.contains(&source.root.join(file));
@@ -63,7 +67,8 @@ fn values_only_here(local: &StackDeploy) -> impl Iterator<Item = (String, String
         .filter(move |(_, (file, _))| is_local(file))
         .filter_map(|(name, (_, formula))| Some((name.clone(), formula.value()?)));
 
-    // The values of a file such as `secrets.sh` count as those of the script itself.
+    // An ignored file such as `secrets.sh` can be a shell library instead of an env file. Its variables are mixed with
+    // those of the script, so each one counts unless the settings or a committed command are known to give it.
     let has_local_library = source.method.loaded_env_files.files.iter().any(|it| {
         is_local(&it.path)
             && !source.sourced_env_files.iter().any(|sourced| sourced.ends_with(&it.path))
@@ -108,7 +113,9 @@ impl fmt::Debug for IgnoredText {
 }
 
 impl IgnoredText {
-    /// Reads the ignored env files that these `deploys` load, and those of their services.
+    /// Collects the values in the Git-ignored env files that these `deploys` or their services load, so that they can
+    /// be recognized in a stack that is exported from the swarm. A stack from a pipe is skipped, because it can be read
+    /// only once.
     pub fn of<'d>(
         deploys: impl IntoIterator<Item = &'d StackDeploy>,
         workspace: &Workspace,
@@ -118,13 +125,14 @@ impl IgnoredText {
             // Strict mode takes this machine's copy of an ignored file for the real one.
             let strict = deploy.without_nodes().into_strict();
             let local = strict.with_local_env_files(&*workspace.files);
-            // These are kept out of the streams, where a host that reads as words must stay readable.
+            // These values are only collected. Masking them in all output would also hide a host name of plain words.
             let loaded = in_local_files(&strict, local.as_ref(), workspace);
             let named = of_deploy(&deploy.without_nodes(), None, workspace, &Sources::default());
             for (name, value) in loaded.into_iter().chain(named) {
                 text.add_variable(name, value);
             }
 
+            // The stack's name is no secret, even if an ignored file has it too.
             text.withheld.add_public(&deploy.stack_name());
             match LoadedStack::read(deploy.without_nodes(), workspace) {
                 Ok(loaded) => text.add_stack(&loaded),

@@ -59,10 +59,12 @@ impl InheritedIgnore {
     }
 }
 
-/// Returns the parts that have a line of a comment, or else the one that contains its first line.
+/// Returns the parts of a stack to which an ignore comment applies, so that it can be carried over to the running
+/// stack. These are the ports, mounts and keys of services on the lines that the `directive` covers.
 fn covered_parts(directive: &Directive, stack: &Stack, sources: &Sources) -> Vec<StackPart> {
     let (id, lines) = (directive.span.source, &directive.lines);
     let source = sources.get(id);
+    // The comment is for the whole file.
     if *lines == (0..source.lines()) {
         return vec![StackPart::Whole];
     }
@@ -74,6 +76,7 @@ fn covered_parts(directive: &Directive, stack: &Stack, sources: &Sources) -> Vec
     };
     let covered = stack.services.iter().flat_map(parts).filter(|(_, span)| is_covered(*span));
     let mut covered: Vec<_> = covered.map(|(part, _)| part).collect();
+    // A comment on any other setting, such as `image`, applies to its service, or outside services to the whole stack.
     if covered.is_empty() {
         let line = source.line_range(lines.start);
         let service = enclosing_service(Span::new(id, line.start, line.end), stack);

@@ -201,8 +201,9 @@ impl SwarmDeploys {
         Ok(())
     }
 
-    /// Adds the description of the `known` nodes to the sources of one stack, and returns them with their locations there.
-    /// Findings and ignore comments in the inventory then work as in `check`.
+    /// Reads the inventory again into the `sources` of one stack, and returns the `known` nodes with their locations
+    /// there. Findings and ignore comments in the inventory then work as in `check`. Returns `None` without an
+    /// inventory.
     fn locate_nodes(
         &self,
         known: Option<&Cluster>,
@@ -213,6 +214,7 @@ impl SwarmDeploys {
             return Ok(None);
         };
         let mut located = Arc::clone(&read.cluster);
+        // The nodes of `--add` follow those of the file. They have no location, so they get the start of the inventory.
         let inventory = located.nodes.first().map_or_default(|it| it.name.span().source);
         for added in known.nodes.iter().skip(located.nodes.len()) {
             Arc::make_mut(&mut located).nodes.push(at_start_of(inventory, added));
@@ -245,14 +247,16 @@ impl SwarmDeploys {
         (sources, stack)
     }
 
-    /// Returns the context of a chosen deploy. `cluster` is `None` if the nodes are only assumed.
+    /// Returns the context in which a chosen deploy is analyzed. `cluster` is `None` if the nodes are only assumed.
     fn context<'a>(
         &'a self,
         inputs: &'a DeployInputs,
         cluster: Option<&'a Cluster>,
     ) -> DeployContext<'a> {
         let context = cluster.map_or_else(|| inputs.context(), |it| inputs.context_on(it));
+        // Only a command that reports manual changes needs the costly search of the Git history.
         let history = context.history.filter(|_| self.needs_history);
+        // The inventory is read once for the whole swarm, so the stack's own `inputs` lack the facts about it.
         let of_nodes = self.inventory.as_ref().map(DeployInputs::context);
         DeployContext {
             is_inventory_half_read: self
@@ -288,10 +292,11 @@ fn lacks_only_external_objects(prepared: &PreparedDeploy, errors: &[Finding]) ->
         && blockers.all(|it| rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule))
 }
 
-/// Returns the status findings of a plan: those of any deploy, and the warnings that concern its topics.
+/// Returns the findings that keep a plan from getting `✓`. Besides those that count against any deploy, these are the
+/// warnings about placement, updates and data, and about new tasks that might not start.
 fn status_findings<'a>(judgment: &'a DeployAnalysis) -> Vec<StatusFinding<'a>> {
     let mut status_findings = judgment.status_findings();
-    // Tasks that a deploy keeps have started already.
+    // A doubt about starting doesn't matter if the deploy keeps the service's tasks, which have started already.
     let keeps_tasks = |finding: &Finding| {
         let mut changes = judgment.diff.iter().flat_map(Diff::changes);
         changes.any(|it| {

@@ -172,7 +172,10 @@ impl OldFiles {
         &self.running.name
     }
 
-    /// Returns this revision with the `specs` that its history has shown to run.
+    /// Returns a copy of this revision in which `specs` are running instead of its own. This is for a base that
+    /// probably never ran in full, as when the change reverts a commit that failed CI.
+    ///
+    /// The copy counts as accepted by Docker, and lacks the results that were cached for the original specs.
     pub(in crate::change) fn corrected(&self, specs: Specs) -> Self {
         let own = &self.stack;
         let stack = OldStack {

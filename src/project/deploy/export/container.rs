@@ -24,7 +24,8 @@ impl<'w> ServiceWriter<'w, '_> {
         &self.spec.task_template.container_spec
     }
 
-    /// Adds the command and its environment.
+    /// Adds the command, the user and the environment of a running container to its `service` in the exported file.
+    /// Empty values are left out, and `self.variables` replaces passwords by `${NAME}` references.
     pub(super) fn add_process(&mut self, service: &mut SparseMapping) {
         let container = self.container();
         service.add("entrypoint", self.variables.command(&[], &container.command));
@@ -33,7 +34,7 @@ impl<'w> ServiceWriter<'w, '_> {
         service.text("working_dir", &container.dir, "");
         service.text("hostname", &container.hostname, "");
 
-        // Of several entries with the same name, the last one applies.
+        // An entry without a name cannot be a key of the mapping. Of several with the same name, the last one applies.
         let mut environment = BTreeMap::new();
         for entry in container.env.iter().filter(|it| !it.is_empty() && !it.starts_with('=')) {
             let (name, value) =
@@ -47,7 +48,8 @@ impl<'w> ServiceWriter<'w, '_> {
         service.add("environment", Item::Map(entries.collect()));
     }
 
-    /// Adds mounts, secrets and configs.
+    /// Adds the mounts, secrets, configs and credential spec of a running container to its `service` in the exported
+    /// file.
     pub(super) fn add_files(&mut self, service: &mut SparseMapping) {
         let container = self.container();
         service
@@ -57,6 +59,8 @@ impl<'w> ServiceWriter<'w, '_> {
         let secrets = secrets.map(|(name, file)| self.file(FileKind::Secret, name, file));
         service.add("secrets", Item::List(secrets.collect()));
 
+        // The config of a Windows credential spec is not mounted, so it has `runtime` instead of `file`. It goes under
+        // `credential_spec`.
         let configs = container.configs.iter().filter_map(|it| Some((&it.name, it.file.as_ref()?)));
         let configs = configs.map(|(name, file)| self.file(FileKind::Config, name, file));
         service.add("configs", Item::List(configs.collect()));
@@ -111,15 +115,18 @@ impl<'w> ServiceWriter<'w, '_> {
         }
     }
 
+    /// Converts the health check of a running container to the `healthcheck` of a stack file, without unset values.
     fn healthcheck(&mut self, check: &HealthConfig) -> Item {
         let has_only_test =
             || *check == HealthConfig { test: check.test.clone(), ..HealthConfig::default() };
 
         let mut mapping = SparseMapping::default();
         match check.test.as_slice() {
+            // `disable: true` gives the test `NONE` and drops all other settings, so it only fits if there are none.
             [kind] if kind == "NONE" && has_only_test() => {
                 mapping.insert("disable", Item::Bool(true));
             }
+            // Docker turns a plain string, as in `test: curl -f localhost`, into `CMD-SHELL`.
             [kind, script] if kind == "CMD-SHELL" => {
                 mapping.insert("test", self.variables.value("test", script, Context::Healthcheck));
             }
@@ -134,8 +141,10 @@ impl<'w> ServiceWriter<'w, '_> {
         mapping.into_item()
     }
 
+    /// Returns an item of a service's `secrets` or `configs`, and declares the object `name` in the top-level section.
     fn file(&mut self, kind: FileKind, name: &str, file: &FileTarget) -> Item {
         let key = self.objects.file(kind, name);
+        // The short syntax mounts the file under its key, with root as its owner and the default mode.
         if file.name == key && file.uid == "0" && file.gid == "0" && file.mode == DEFAULT_MODE {
             return literal(&key);
         }
@@ -191,6 +200,8 @@ impl<'w> ServiceWriter<'w, '_> {
     }
 }
 
+/// Returns the options that the long syntax of a mount has under its type, as in `volume: {nocopy: true}`. Unset
+/// options are left out.
 fn mount_options(mount: &Mount) -> SparseMapping {
     let mut options = SparseMapping::default();
     if let Some(bind) = &mount.bind_options {

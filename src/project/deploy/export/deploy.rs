@@ -70,6 +70,8 @@ fn placement(placement: &Placement) -> Item {
     mapping.into_item()
 }
 
+/// Converts the limits and reservations of a running service to `deploy.resources`, without the amounts that are zero,
+/// which means unset. An empty `limits` or `reservations` stays, because removing it would replace all tasks.
 fn resources(resources: &Resources) -> Item {
     let amounts = |nano_cpus: i64, memory_bytes: i64| {
         let mut amounts = SparseMapping::default();

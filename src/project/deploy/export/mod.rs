@@ -70,11 +70,15 @@ struct Draft {
 }
 
 impl Exporter {
+    /// Prepares to export the stacks in a `snapshot` of a swarm.
     pub fn new(snapshot: &Snapshot) -> Self {
         let version = snapshot.info.get("ServerVersion").and_then(Value::as_str);
         let mut running = DeployedState::of_snapshot(snapshot);
-        // The services contain only fields that their Engine knows.
+        // With an API version, a comparison drops the fields that are too new for the Engine. That is needless here,
+        // because running services have no such fields.
         running.api = None;
+        // Some comments need the Engine's raw JSON: those about fields that parsing drops, and about nodes that a
+        // platform filter excludes.
         let notes = snapshot.services.iter().flatten().filter_map(|raw| {
             let spec = &running.services.get(raw["Spec"]["Name"].as_str()?)?.spec;
             let notes = notes::unknown_fields(&raw["Spec"], spec).into_iter();
@@ -188,6 +192,8 @@ impl Exporter {
         self.running.services.values().map(|it| &it.spec)
     }
 
+    /// Converts the running `services` of a `stack` to the sections of a stack file, together with the networks,
+    /// volumes, secrets and configs that they use. Their passwords are moved to `variables`.
     fn draft(
         &self,
         stack: &str,
@@ -198,9 +204,9 @@ impl Exporter {
             ExportedObjects::new(stack, &self.running, &self.pool, &self.config_files);
         let mut keys = KeyAllocator::default();
         let mut written = BTreeMap::new();
-        // Services with the stack's prefix come first, because only their own key gives their name.
         let namespace = Namespace(stack);
 
+        // Services with the stack's prefix choose their keys first, because only the key `web` deploys as `shop_web`.
         let (prefixed, others): (Vec<&ServiceSpec>, Vec<&ServiceSpec>) =
             services.iter().partition(|it| namespace.is_prefix_of(&it.name));
         for spec in prefixed.into_iter().chain(others) {
@@ -254,8 +260,10 @@ impl Exporter {
 }
 
 impl Draft {
-    /// Prints the file, with the comments of each service above it. `comments` are by name in the swarm.
+    /// Returns the text of the stack file, with the `comments` of each service above it. These are indexed by the
+    /// service's name in the swarm.
     fn print(&self, comments: &BTreeMap<String, Vec<String>>) -> String {
+        // The file may be printed in CI, so `defused` escapes the strings that a runner would obey as commands.
         let section = |name: &str, item: Item| {
             emit::document(&Item::Map(vec![(name.to_owned(), value::defused(item))]))
         };
@@ -266,6 +274,7 @@ impl Draft {
             for line in comments.get(name).into_iter().flatten() {
                 append_comment(line, 2, &mut text);
             }
+            // Each service is printed alone, so that comments fit between them. The heading only serves to indent it.
             let printed = section("services", Item::Map(vec![entry.clone()]));
             text.push_str(printed.trim_prefix("services:\n"));
         }
@@ -282,12 +291,14 @@ fn stack_of(spec: &ServiceSpec) -> Option<&str> {
     spec.labels.get(NAMESPACE_LABEL).map(String::as_str)
 }
 
-/// Appends a wrapped comment that is indented by `indent` spaces.
+/// Appends `text` to `out` as a YAML comment that is wrapped, and indented by `indent` spaces.
 fn append_comment(text: &str, indent: usize, out: &mut String) {
     let mut lines: Vec<String> = Vec::new();
+    // The file may be printed in CI, so secrets are masked, and text that a runner would obey is escaped.
     let text = stream::for_log(text);
     for word in text.split_whitespace().map(escape_control_chars) {
         match lines.last_mut() {
+            // The three extra characters are the `# ` and the space before the word.
             Some(line) if indent + line.len() + word.len() + 3 <= COMMENT_WIDTH => {
                 line.push(' ');
                 line.push_str(&word);

@@ -7,8 +7,8 @@ use swarm_plan_core::cluster::running::RunningService;
 use swarm_plan_core::plural::join_abbreviated;
 use swarm_plan_core::swarm::spec::{Platform, ServiceSpec, TaskSpec};
 
-/// Gives a service whose last update is unfinished the version that most of its tasks run. Returns the
-/// comment for it, or `None` if the update is finished.
+/// If the last update of a `service` is unfinished, replaces its spec by the version that most of its tasks run, so
+/// that the export describes that one. Returns a comment that says so, or `None` if the update is finished.
 pub(super) fn use_running_version(service: &mut RunningService) -> Option<String> {
     if !service.is_half_updated() {
         return None;
@@ -18,6 +18,7 @@ pub(super) fn use_running_version(service: &mut RunningService) -> Option<String
     let state = if state.is_empty() { state } else { format!(" ({state})") };
     let start = format!("The last update is unfinished{state}.");
 
+    // Each version is identified by its task template, which is `None` for the newest.
     let counts = running_versions(service);
     let total: usize = counts.iter().map(|(_, count)| count).sum();
     let (template, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
@@ -46,15 +47,18 @@ fn running_versions(service: &RunningService) -> Vec<(Option<&TaskSpec>, usize)>
     counts
 }
 
-/// Returns a comment if a service has a platform filter that keeps its tasks off some of the `nodes`.
-/// The deploy that the file recommends removes the filter. `nodes` is `None` if they are unknown.
+/// Returns a comment for the exported file if the platforms of a service's image, such as `linux/amd64`, keep its tasks
+/// off some of the `nodes`. The deploy that the file recommends removes this filter. `nodes` is `None` if they are
+/// unknown.
 pub(super) fn platform_filter(spec: &ServiceSpec, nodes: Option<&[Value]>) -> Option<String> {
     let platforms = &spec.task_template.placement.as_ref()?.platforms;
-    let foreign =
+    let excluded =
         nodes.into_iter().flatten().filter(|it| !platforms.iter().any(|own| admits(own, it)));
     let names: Vec<&str> =
-        foreign.filter_map(|it| it["Description"]["Hostname"].as_str()).collect();
-    if platforms.is_empty() || (nodes.is_some() && names.is_empty()) {
+        excluded.filter_map(|it| it["Description"]["Hostname"].as_str()).collect();
+    let has_filter = !platforms.is_empty();
+    let may_exclude_node = nodes.is_none() || !names.is_empty();
+    if !has_filter || !may_exclude_node {
         return None;
     }
 
@@ -86,20 +90,22 @@ pub(super) fn unknown_fields(raw: &Value, spec: &ServiceSpec) -> Option<String> 
     })
 }
 
-fn collect_lost(raw: &Value, read: &Value, path: &str, found: &mut BTreeSet<String>) {
+/// Adds to `found` the dotted paths of the fields that the Engine's `raw` JSON has below `path`, and that are missing
+/// after it was `parsed` and serialized again. An empty field is no loss, because it means the same as an absent one.
+fn collect_lost(raw: &Value, parsed: &Value, path: &str, found: &mut BTreeSet<String>) {
     match raw {
         Value::Object(fields) => {
             for (key, value) in fields.iter().filter(|(_, value)| !is_empty(value)) {
                 let path = if path.is_empty() { key.clone() } else { format!("{path}.{key}") };
-                match read.get(key) {
-                    Some(read) => collect_lost(value, read, &path, found),
+                match parsed.get(key) {
+                    Some(parsed) => collect_lost(value, parsed, &path, found),
                     None => _ = found.insert(path),
                 }
             }
         }
         Value::Array(items) => {
-            let pairs = items.iter().zip(read.as_array().into_iter().flatten());
-            pairs.for_each(|(raw, read)| collect_lost(raw, read, path, found));
+            let pairs = items.iter().zip(parsed.as_array().into_iter().flatten());
+            pairs.for_each(|(raw, parsed)| collect_lost(raw, parsed, path, found));
         }
         _ => {}
     }

@@ -87,10 +87,14 @@ impl Section {
         key
     }
 
+    /// Returns the entries of this top-level section, such as `networks`, sorted by key. An object without a definition
+    /// gets `external: true`.
     fn into_entries(self, stack: &str) -> Vec<(String, Item)> {
         let mut entries = Vec::new();
         for (name, definitions) in self.declared {
             for (key, definition) in definitions {
+                // In the stack `shop`, the key `data` gives the name `shop_data`, or just `data` if the object is
+                // external. Only another name needs `name:`.
                 let (implied_name, rest) = match definition {
                     Some(Item::Map(rest)) => (Namespace(stack).qualify(&key), rest),
                     _ => (key.clone(), vec![("external".to_owned(), Item::Bool(true))]),
@@ -142,18 +146,21 @@ impl<'a> ExportedObjects<'a> {
         self.networks.declare(self.stack, name, definition)
     }
 
-    /// Declares a volume. It is external unless the mount says how to create it.
+    /// Declares the volume of a mount in the top-level `volumes`, and returns its key. It is external unless the
+    /// `options` of the mount say how to create it.
     pub(super) fn volume(
         &mut self,
         name: &str,
         options: Option<&VolumeOptions>,
         variables: &mut ExtractedVariables,
     ) -> String {
+        // Docker gives a label to each volume that a stack defines. An external one has neither labels nor a driver.
         let options = options.filter(|it| !it.labels.is_empty() || it.driver_config.is_some());
         let definition = options.map(|options| {
             let mut volume = SparseMapping::default();
             if let Some(driver) = &options.driver_config {
                 volume.text("driver", &driver.name, "");
+                // Without a driver's name, even an empty `driver_opts` is needed for Docker to send a driver config.
                 if driver.name.is_empty() || !driver.options.is_empty() {
                     volume.insert("driver_opts", variables.map(&driver.options, Context::Option));
                 }
@@ -189,8 +196,10 @@ impl<'a> ExportedObjects<'a> {
         filled.map(|(name, entries)| (name.to_owned(), Item::Map(entries))).collect()
     }
 
+    /// Converts a running network to its definition in the top-level `networks`, without the default values.
     fn network_definition(&self, spec: &NetworkSpec, variables: &mut ExtractedVariables) -> Item {
         let mut options = spec.options.clone().unwrap_or_default();
+        // The Engine adds this option to every overlay network.
         options.remove(VXLAN_OPTION);
 
         let mut network = SparseMapping::default();
@@ -200,6 +209,7 @@ impl<'a> ExportedObjects<'a> {
         network.add("internal", Item::Bool(spec.internal));
 
         if let Some(settings) = &spec.ipam {
+            // A subnet that Swarm seems to have assigned from its default pool is left for Swarm to choose.
             let chosen = settings.config.iter().flatten().filter(|it| !self.pool.has_assigned(it));
             let subnets =
                 chosen.map(|it| Item::Map(vec![("subnet".to_owned(), literal(&it.subnet))]));

@@ -20,6 +20,7 @@ pub(super) struct ServiceWriter<'w, 'a> {
 }
 
 impl ServiceWriter<'_, '_> {
+    /// Converts the spec of a running service to its definition in a stack file, without empty and default values.
     pub(super) fn write(mut self) -> Item {
         let spec = self.spec;
         let mut service = SparseMapping::default();
@@ -93,10 +94,13 @@ fn resolves_to(written: &str, running: &str) -> bool {
     has_same_name_and_tag && digest_fits() && !is_pinned_by_hand
 }
 
+/// Converts a port of a running service to an item of `ports`, in the short syntax `"8080:80"` if possible.
 fn port(port: &PortConfig) -> Item {
     let target = port.target_port;
     let published = port.published_port;
+    // The short syntax cannot express `mode: host` or omit the target, and Docker rejects numbers above 65535 in it.
     if port.is_ingress() && (1..=65535).contains(&target) && published <= 65535 {
+        // Zero means that Swarm chooses the published port.
         let published = if published == 0 { String::new() } else { format!("{published}:") };
         let protocol = match port.transport() {
             "tcp" => String::new(),

@@ -89,12 +89,15 @@ impl ExtractedVariables {
         key.clone_into(&mut self.service);
     }
 
-    /// From now on, also replaces the passwords found so far, and the secrets of this process, wherever
-    /// they appear. Returns whether there are any to search for.
+    /// Makes later replacements also search every value for the passwords found so far, and for the secrets in the
+    /// environment of this process. Returns whether there are any to search for.
+    ///
+    /// Passwords that could occur in other text by chance are not searched for.
     pub(super) fn start_replacing_everywhere(&mut self) -> bool {
-        // A plain word such as `postgres` is also a name.
+        // A password such as `postgres` or `shop-admin` can also be the name of something.
         let is_word =
             |value: &str| value.chars().all(|c| c.is_ascii_lowercase() || "_-".contains(c));
+        // Even a short or lowercase password can be unmistakable, unless a service's name or image contains it.
         let is_distinctive = |value: &str| {
             secret::is_distinctive(value) && !self.public_names.iter().any(|it| it.contains(value))
         };
@@ -107,6 +110,7 @@ impl ExtractedVariables {
             .keys()
             .filter(|it| !is_guessed_word(it))
             .filter(|it| (it.len() >= MIN_SEARCHED && !is_word(it)) || is_distinctive(it));
+        // `private` is `None` with `--show-secrets`, which leaves all values in the file.
         let of_process =
             if self.private.is_some() { stream::secrets_of_process() } else { Vec::new() };
         let known: Vec<&String> = found.chain(&of_process).collect();
@@ -152,12 +156,16 @@ impl ExtractedVariables {
         Item::Map(entries.iter().map(entry).collect())
     }
 
-    /// Returns a command line. `before` are the arguments that precede it, such as the entrypoint.
+    /// Returns the `words` of a command line for the exported file, with each password replaced by a variable. `before`
+    /// are the arguments that precede them, such as the entrypoint.
     pub(super) fn command(&mut self, before: &[String], words: &[String]) -> Item {
+        // With `--show-secrets`, all values stay in the file.
         if self.private.is_none() {
             return value::command(words.iter().map(|it| escape(it)).collect());
         }
 
+        // Find the byte ranges of the passwords in each word. Recognizing one can depend on the program, which is
+        // either the first of these words or in the entrypoint, so search both without and with the latter.
         let mut ranges = vec![Vec::new(); words.len()];
         for before in [&[], before] {
             let all: Vec<&str> = before.iter().chain(words).map(String::as_str).collect();
@@ -165,17 +173,19 @@ impl ExtractedVariables {
             ranges.iter_mut().zip(found).for_each(|(ranges, found)| ranges.extend(found));
         }
 
-        let options = [before.last()].into_iter().chain(words.iter().map(Some));
-        let words = words.iter().zip(ranges).zip(options).map(|((word, mut ranges), option)| {
-            let guess = vague_argument(option.map_or("", String::as_str), word);
-            // An argument with spaces is probably a script.
-            if word.contains(char::is_whitespace) {
-                let text = Text { name: None, value: word, context: Context::Command };
-                ranges.extend(secret::in_deployed(&text));
-            }
-            let private = self.private_parts(word);
-            self.replace("", word, ranges, guess, &private)
-        });
+        // The previous word can suggest a password too, as in `--access-code VALUE`.
+        let previous_words = [before.last()].into_iter().chain(words.iter().map(Some));
+        let words =
+            words.iter().zip(ranges).zip(previous_words).map(|((word, mut ranges), previous)| {
+                let guess = vague_argument(previous.map_or("", String::as_str), word);
+                // An argument with spaces is probably a script.
+                if word.contains(char::is_whitespace) {
+                    let text = Text { name: None, value: word, context: Context::Command };
+                    ranges.extend(secret::in_deployed(&text));
+                }
+                let private = self.private_parts(word);
+                self.replace("", word, ranges, guess, &private)
+            });
         value::command(words.collect())
     }
 
@@ -191,10 +201,12 @@ impl ExtractedVariables {
         }
     }
 
-    /// Replaces such values in each string of the `item` under a `key`. It has no variables yet.
+    /// Replaces the values from Git-ignored env files by variables in each string of `item`, so that they don't get
+    /// committed. `key` is the setting that has the item, such as `volumes`. The item must have no variables yet.
     fn replace_ignored(&mut self, key: &str, item: &mut Item) {
         match item {
             Item::Text(escaped) => {
+                // Each `$` has been doubled for the stack file. `replace` takes the real text, and doubles it again.
                 let text = escaped.replace("$$", "$");
                 if !self.ignored_parts(&text).is_empty() {
                     *escaped = self.replace(key, &text, Vec::new(), None, &[]);
@@ -272,7 +284,10 @@ impl ExtractedVariables {
         text + &escape(&value[copied_up_to..])
     }
 
-    /// Returns the variable of a password. A new one is named `suggestion` if that is free.
+    /// Returns the name of the variable that replaces a `password`. Equal passwords share one.
+    ///
+    /// A new one gets the first free name out of the `suggestion` (`TOKEN`), the same with the service in front
+    /// (`WEB_TOKEN`), and that with a number (`WEB_TOKEN_2`).
     fn variable(&mut self, suggestion: &str, password: &str) -> String {
         if let Some(name) = self.names.get(password) {
             return name.clone();

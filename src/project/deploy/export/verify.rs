@@ -75,6 +75,8 @@ fn comments_by_service(
         .collect();
 
     let comments = running.services_of(name).map(|(service, _)| {
+        // A running service is missing from the diff if no key can give its name, as when the name lacks the stack's
+        // prefix.
         let comment = changes.get(service).map_or_else(
             || Some(format!("A stack file cannot express the name {service}. A deploy creates a second service.")),
             |change| describe(change),

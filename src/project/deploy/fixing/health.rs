@@ -63,6 +63,8 @@ pub(super) struct Health {
 }
 
 impl Health {
+    /// Summarizes the warnings and errors of one version of a stack, so that those before and after a fix can be
+    /// compared.
     pub(super) fn of(analysis: &Analysis) -> Self {
         let mut in_services: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
         for finding in &analysis.diagnostics {
@@ -79,14 +81,15 @@ impl Health {
         }
     }
 
-    /// Objects to the problems that a `trial` adds to this state of the stack `label`, the worst first, unless the
-    /// fixes announce them or only reveal them.
+    /// Returns the reasons to reject the fixes of a `trial`: the warnings and errors that they add to the stack
+    /// `label`, the worst first. `self` is its state before the fixes.
     pub(super) fn added_problems(
         &self,
         after: &Self,
         trial: &FixTrial,
         label: &str,
     ) -> Vec<Objection> {
+        // An error for which Docker rejects the stack can hide other problems, so its repair only reveals them.
         if trial.are_repairs && self.is_rejected {
             return Vec::new();
         }
@@ -94,14 +97,15 @@ impl Health {
 
         let mut objections = Vec::new();
         let added = after.problems.grown_since(&self.problems);
-        for kind @ (severity, rule) in
-            added.filter(|(_, rule)| !is_announced(rule, trial, changes_secrets))
-        {
+        // Some findings are expected, such as that the secret which replaces a password doesn't exist yet.
+        let unexpected = added.filter(|(_, rule)| !is_announced(rule, trial, changes_secrets));
+        for kind @ (severity, rule) in unexpected {
             let reason = format!(
                 "it would give the stack {} a new {} ({rule})",
                 backticked(label),
                 severity.word()
             );
+            // First blame the fixes that edit a service in which the count has grown.
             let count_before = |service: &str| self.in_services.get(&kind)?.get(service);
             let services = after.in_services.get(&kind).into_iter().flatten();
             objections.extend(

@@ -109,8 +109,8 @@ impl<'a> RepositoryFixer<'a> {
         Self { reported: reported.collect(), ..self }
     }
 
-    /// Removes the fixes that [`Self::fix`] would withhold from the `analysis` of some `texts`, and corrects the safety
-    /// of the others. Only `files` may be edited.
+    /// Makes a report offer only the fixes that [`Self::fix`] would apply: removes the others from the `analysis` of
+    /// `texts`, and corrects the safety of the rest. Only `files` may be edited.
     pub fn keep_offers(
         &self,
         inputs: &DeployInputs,
@@ -119,6 +119,7 @@ impl<'a> RepositoryFixer<'a> {
         analysis: &mut Analysis,
     ) {
         for finding in &mut analysis.diagnostics {
+            // An ignore comment that this stack doesn't use can be needed by another stack with the same file.
             if self.is_shared_comment(finding.rule, finding.span, texts) {
                 finding.fix = None;
             }
@@ -188,6 +189,8 @@ impl<'a> RepositoryFixer<'a> {
         sources
     }
 
+    /// Applies the chosen fixes to a copy of a stack's files, except for those that `review` rejects. The fixes of the
+    /// `given` findings come first, and then any `further` ones that new analyses find.
     fn fix_with(&self, mut review: Review, choice: FixChoice) -> FixOutcome {
         let inputs = review.inputs;
         let before = self.with_earlier_fixes(inputs.sources.clone());
@@ -198,11 +201,13 @@ impl<'a> RepositoryFixer<'a> {
 
         let mut steps = StepsOfFixes::default();
         let (fixed, refusals) = match choice.further {
+            // The user has picked exactly these fixes, as in an editor, so they may be unsafe.
             None => apply_given(given, Safety::Unsafe, &before, choice.files, &mut review),
             Some(further) if given.is_empty() => {
                 self.apply_further(further, &before, choice.files, &mut review, &mut steps)
             }
             Some(further) => {
+                // Only the refusals of the last step are kept, because they refer to the final findings.
                 let (first, _) =
                     apply_given(given, further.max_safety, &before, choice.files, &mut review);
                 let mut texts = before.clone();
@@ -236,7 +241,8 @@ impl<'a> RepositoryFixer<'a> {
         }
     }
 
-    /// Applies fixes to `texts` until none of the wanted ones is left.
+    /// Analyzes `texts` and applies the fixes that `further` allows, again and again until none is left. Returns the
+    /// result, and the reasons for the fixes that were refused.
     fn apply_further(
         &self,
         further: FurtherFixes,
@@ -250,9 +256,11 @@ impl<'a> RepositoryFixer<'a> {
             let mut analyzed = inputs.findings(sources);
             (further.remove_unwanted)(&mut analyzed.report.findings);
             for finding in &mut analyzed.report.findings {
+                // An ignore comment that this stack doesn't use can be needed by another stack with the same file.
                 if self.is_shared_comment(finding.rule, finding.span, sources) {
                     finding.fix = None;
                 }
+                // Note what the user has to do after this fix, while its finding still exists.
                 steps.record(finding);
             }
             Analysis::of(analyzed)
@@ -261,7 +269,8 @@ impl<'a> RepositoryFixer<'a> {
     }
 }
 
-/// Applies only the fixes of the `given` findings, which are located in `texts`.
+/// Applies only the fixes of the `given` findings, which are located in `texts`. A new analysis need not have these
+/// findings, for example if they come from a comparison with the last commit.
 fn apply_given(
     given: &[Finding],
     max_safety: Safety,
@@ -270,10 +279,12 @@ fn apply_given(
     review: &mut Review,
 ) -> (Fixed, Vec<Refusal>) {
     let inputs = review.inputs;
-    // The first analysis is that of `texts`, and gets the findings. Later ones only verify the result.
+    // The first analysis is that of `texts`, and takes the findings out of `pending`. Later ones only verify the
+    // result.
     let mut pending = given.to_vec();
     let mut analyze = |sources: &mut Sources| {
         let mut analysis = Analysis::of(inputs.findings(sources));
+        // The given findings replace their copies in the analysis. All others lose their fixes.
         analysis
             .diagnostics
             .retain(|it| !pending.iter().any(|own| (own.rule, own.span) == (it.rule, it.span)));

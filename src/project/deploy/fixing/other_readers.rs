@@ -40,7 +40,8 @@ struct LiteralReader {
 }
 
 impl OtherReaders {
-    /// Removes the harmful fixes from the `analysis` of some `texts`, and returns the reasons.
+    /// Removes the fixes that would harm another reader of the edited file, such as Compose or another stack, from the
+    /// `analysis` of `texts`. Returns the index of each such finding, with the reason.
     pub(super) fn spare(
         &mut self,
         guard: &FixSafetyGuard,
@@ -53,7 +54,9 @@ impl OtherReaders {
             stack.tool.misread_lines.iter().map(|it| (it.span, it)).collect();
 
         let mut reason_against = |finding: &Finding| match finding.rule {
+            // This fix moves labels to `deploy.labels`, which Compose doesn't put on its containers.
             id::SERVICE_LABELS_WRONG_LEVEL => compose.map(str::to_owned),
+            // This fix can add quotes for a shell, which other readers take as a part of the value.
             id::ENV_LINE_MISREAD => self.harm_of_quotes(lines.get(&finding.span)?, guard, texts),
             _ => None,
         };
@@ -69,7 +72,8 @@ impl OtherReaders {
         refusals
     }
 
-    /// Names a stack whose value would change if a `line` of an env file got the quotes that a shell needs.
+    /// Returns the reason not to fix a `line` of an env file, if the fix adds quotes for a shell and a stack reads the
+    /// same file literally. With `env_file`, for example, the quotes of `NAME="a b"` become a part of the value.
     fn harm_of_quotes(
         &mut self,
         line: &MisreadLine,
@@ -87,6 +91,7 @@ impl OtherReaders {
             guard.deploys.iter().copied().filter_map(read).collect()
         });
 
+        // A reader without a list of variables passes the whole file to a service.
         let is_used = |it: &BTreeSet<String>| it.contains(&line.name);
         let reader = readers.iter().find(|it| it.variables.as_ref().is_none_or(is_used))?;
         Some(format!(
@@ -97,17 +102,21 @@ impl OtherReaders {
 }
 
 impl LiteralReader {
-    /// Returns how a `deploy` reads the env file with this real `path` and `text`, if that keeps quotes.
+    /// Returns `deploy` as a reader of the env file with this real `path` and `text`, if it would take quotes there as
+    /// a part of a value. That happens if its script loads the file without a shell, as Make's `include` does, or if a
+    /// service has it as an `env_file`.
     fn of(deploy: &StackDeploy, path: &Path, text: &str, guard: &FixSafetyGuard) -> Option<Self> {
         let source = &deploy.source;
         let mut loadings = source.method.loaded_env_files.files.iter();
-        let is_loaded =
+        let is_loaded_literally =
             loadings.any(|it| it.keeps_quotes && real_path(&source.root.join(&it.path)) == path);
 
         let inputs = deploy.clone().read_from(&guard.workspace);
         let mut inputs =
             inputs.inspect_err(|it| it.log("a fix of an env file is not tried on a stack")).ok()?;
-        if !is_loaded && !inputs.sources.all().any(|(_, it)| it.text.contains("env_file")) {
+        // Searching the text saves loading a stack that has no `env_file`.
+        if !is_loaded_literally && !inputs.sources.all().any(|(_, it)| it.text.contains("env_file"))
+        {
             return None;
         }
 
@@ -116,35 +125,40 @@ impl LiteralReader {
         let is_passed_whole = !source.method.is_rendered_by_compose()
             && inputs.service_env_files(&stack).iter().any(|it| real_path(it) == path);
         let variables = (!is_passed_whole).then(|| used_variables(&inputs, &stack, text));
-        (is_loaded || is_passed_whole).then(|| Self { label: deploy.label(), variables })
+        (is_loaded_literally || is_passed_whole).then(|| Self { label: deploy.label(), variables })
     }
 }
 
-/// Returns the variables of the env file with this `text` that can reach a stack.
+/// Returns the names of the variables that can reach a stack if its deploy loads the env file with this `text`.
 fn used_variables(inputs: &DeployInputs, stack: &Stack, text: &str) -> BTreeSet<String> {
+    // A stack uses a variable as `${NAME}`, or passes it on with a bare `NAME` under `environment`.
     let variables = stack.services.iter().flat_map(|it| &it.environment);
     let passed = variables.filter(|it| it.from_shell || it.value.is_none());
     let mut used: BTreeSet<String> = stack.variables.iter().map(|it| it.name.clone()).collect();
     used.extend(passed.map(|it| it.name.value.clone()));
 
-    // A value can also arrive under another name: through a later line, or as with `OPTS="$(HEAP)" docker …`.
+    // A value can also arrive under another name, as with `OPTS="$(HEAP)" docker …`. That is assumed if the value of a
+    // used variable contains it.
     let values: Vec<_> = used.iter().filter_map(|it| inputs.environment.get(it.as_str())).collect();
     let is_copied = |value: &str| !value.is_empty() && values.iter().any(|it| it.contains(value));
     let loaded = inputs.deploy.source.method.loaded_env_files.values.keys();
     let copied = loaded
         .filter(|it| inputs.environment.get(it.as_str()).is_some_and(|value| is_copied(value)))
         .cloned();
+    // A later line of the file can copy it too, as in `URL=$HOST/api`.
     let referenced = referenced_names(text).into_iter().map(str::to_owned);
     copied.chain(referenced).chain(used.iter().cloned()).collect()
 }
 
-/// Returns the reason to leave labels on the containers of a stack, if Compose runs its files.
+/// Returns the reason not to move the `labels` of a stack's services to `deploy.labels`, if Compose may run its files.
 fn compose_reason(stack: &Stack) -> Option<&'static str> {
     match stack.tool.compose_use {
         ComposeUse::No => None,
         ComposeUse::Known => {
             Some("Compose also runs this file, and gives `deploy.labels` to no container")
         }
+        // No known command uses the files. They count as Swarm's if they have a key such as `deploy.replicas`, unless
+        // they also have something that only Compose accepts.
         ComposeUse::Possible => {
             let mut deploys = stack.services.iter().filter_map(|it| it.deploy.as_deref());
             let is_for_swarm = deploys.any(has_key_for_swarm) && !rules::needs_compose(stack);

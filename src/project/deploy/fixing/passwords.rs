@@ -62,7 +62,10 @@ impl PasswordChanges {
         self.added_secrets.extend(&external_secrets(new.stack) - &external_secrets(old.stack));
     }
 
-    /// Returns the removed passwords, and the steps that create the other secrets which the `fixed` stack has gained.
+    /// Works out on which swarms the user has to create each secret that the fixes have added to the `fixed` stack.
+    ///
+    /// Returns the removed passwords, each with the swarms of the secret that replaces it, and an instruction for each
+    /// new secret that has no such password.
     pub(super) fn finish(
         self,
         fixed: &Stack,
@@ -79,9 +82,7 @@ impl PasswordChanges {
             let swarms =
                 swarms_by_file.entry(file).or_insert_with(|| repository.swarms_of(inputs, file));
 
-            let mut replaced =
-                passwords.iter_mut().filter(|it| it.secret.as_ref() == Some(&secret.value));
-            match replaced.next() {
+            match passwords.iter_mut().find(|it| it.secret.as_ref() == Some(&secret.value)) {
                 Some(password) => password.swarms.clone_from(swarms),
                 None => steps.push(create(&secret.value, swarms)),
             }
@@ -100,9 +101,11 @@ struct RemovedValue<'a> {
 }
 
 impl RemovedPassword {
-    /// Finds the passwords that leave any file, and the other values that a secret replaces.
+    /// Finds the values that fixes have removed between the `old` and the `new` version of a stack, and that the user
+    /// must not lose: those that a secret replaces, and any other password that leaves a file.
     pub(super) fn between(old: Version, new: Version) -> Vec<Self> {
         let mut values = replaced_by_secrets(old, new);
+        // Index these by position, so that the loop below can skip the passwords inside them.
         let replaced: BTreeMap<_, _> =
             values.iter().map(|it| ((it.span.source, it.span.start()), it.span)).collect();
         let is_replaced = |span: Span| {
@@ -110,7 +113,8 @@ impl RemovedPassword {
             nearest.is_some_and(|(_, it)| it.contains(span))
         };
 
-        // Compare the texts, because the merged stack lacks an overridden value.
+        // An *exposure* is a password in plain text. Compare the texts of the files, because the merged stack lacks a
+        // value that a later file overrides.
         for exposure in old.stack.exposures.iter().filter(|it| !is_replaced(it.span)) {
             let span = exposure.span;
             let Some(file) = edited_version(span.source, old, new) else { continue };
@@ -122,6 +126,7 @@ impl RemovedPassword {
             }
         }
 
+        // Look for each value in the last commit of its file. One that is there needs no saved copy.
         let mut commits = BTreeMap::new();
         let locate = |RemovedValue { name, span, value, secret }| {
             let source = old.sources.get(span.source);
@@ -133,6 +138,7 @@ impl RemovedPassword {
             });
             let written = source.text.get(span.range()).unwrap_or_default();
             Self {
+                // The file has `pa$$word` for the value `pa$word`, which matters if the user copies it from there.
                 is_escaped: written.contains("$$")
                     && written.matches('$').count() > value.matches('$').count(),
                 name: name.to_owned(),
@@ -249,8 +255,9 @@ impl SavedPasswords {
         passwords.iter().zip(files).filter_map(|(it, file)| Some((it.instruction(file)?, file)))
     }
 
-    /// Like [`Self::instructions`], after only the `changed` files were written. Deletes the copies of the passwords
-    /// that are still in the others.
+    /// Handles a write that has failed after only the `changed` files were written. Says where each password that has
+    /// left those files is, and what to do with it. Deletes the saved copies of the others, which are still in their
+    /// files.
     pub fn after_failure(
         mut self,
         passwords: &[RemovedPassword],
@@ -260,6 +267,7 @@ impl SavedPasswords {
         for (index, password) in passwords.iter().enumerate() {
             if changed.contains(&password.file.as_path()) {
                 instructions.extend(password.instruction(self.file(index)));
+                // This copy is needed, so keep it from being deleted below.
                 self.files.remove(&index);
             }
         }
@@ -319,6 +327,8 @@ fn replaced_by_secrets<'a>(old: Version<'a>, new: Version<'a>) -> Vec<RemovedVal
             |name: &str| service.secrets.iter().any(|it| text(it.source.as_ref()) == name);
         let secrets = new_service.secrets.iter().map(|it| text(it.source.as_ref()));
         for secret in secrets.filter(|it| !had_secret(it)) {
+            // `POSTGRES_PASSWORD` is replaced if the new service has `POSTGRES_PASSWORD_FILE`, or whichever variable
+            // its image reads instead, and that points to this secret.
             let is_replaced = |variable: &&Variable| {
                 file_support(service, &variable.name).reader().is_some_and(|reader| {
                     let mut variables = new_service.environment.iter();
@@ -326,18 +336,23 @@ fn replaced_by_secrets<'a>(old: Version<'a>, new: Version<'a>) -> Vec<RemovedVal
                     file.is_some_and(|it| text(it.value.as_ref()) == reader.reference(secret))
                 })
             };
+            // Only the variables that are written in a stack file count, and not those from an `env_file`.
             let written = service.environment.iter().filter(|it| it.env_file.is_none());
-            // A client and its account share a secret, which is created only once.
+            // Services can share a secret, as a database and its client do. Only the first asks the user to create it.
             let new_secret = added_secrets.remove(secret).then_some(secret);
-            values
-                .extend(written.filter(is_replaced).filter_map(|it| value_of(it, new_secret, old)));
+            values.extend(
+                written.filter(is_replaced).filter_map(|it| removed_value(it, new_secret, old)),
+            );
         }
     }
     values
 }
 
-/// Returns what the file loses with a `variable`. That is nothing if its whole value comes from the deploy.
-fn value_of<'a>(
+/// Returns the text that a stack file loses if a fix removes this `variable` of `environment`. Returns `None` if it is
+/// empty or comes entirely from the deploy, as with `DB_PASSWORD: ${DB_PASSWORD}`.
+///
+/// `secret` is the new secret that replaces the variable.
+fn removed_value<'a>(
     variable: &'a Variable,
     secret: Option<&'a str>,
     version: Version<'a>,
@@ -349,7 +364,8 @@ fn value_of<'a>(
         return (!value.is_empty()).then_some(RemovedValue { name, span, value, secret });
     }
 
-    // `${PASSWORD:-hunter2}` and `pa$word` have a part that only the file knows, but are not what the service gets.
+    // `${PASSWORD:-hunter2}` and `pa$word` have a part that only the file knows, so their text is kept. It is not what
+    // the service gets, though, so the secret must not be created from it.
     let text_at = |span: Span| version.sources.get(span.source).text.get(span.range());
     let written = text_at(value.span())?;
     let is_only_variable = matches!(uses[..], [only] if !only.has_default

@@ -9,24 +9,26 @@ use crate::deploy::fixing::safety::{FixSafetyGuard, real_path};
 use crate::deploy::{DeployInputs, StackDeploy, full_path};
 
 impl FixSafetyGuard<'_> {
-    /// Marks the fix of a `finding` as unsafe if another deploy has the old name of its config. An environment of the same
-    /// stack doesn't count if it has the same content, and takes the name from the edited file.
+    /// Marks the fix of a `finding` as unsafe if it renames a config whose old name another deploy depends on, for
+    /// example as an external config.
     pub(super) fn mark_unsafe_rename(&self, inputs: &DeployInputs, finding: &mut Finding) {
         let Some(name) = finding.renamed_object() else { return };
         let edited = real_path(inputs.sources.get(finding.span.source).name.as_ref());
         let own = &inputs.deploy.source;
         let content = content_of(name, inputs);
 
-        // A variable can supply the name.
+        // A variable can supply the name, so the env files and the script's variables are searched too.
         let mentions_name = |deploy: &StackDeploy| {
             let files = deploy.source.files.iter().chain(deploy.all_env_files());
             let mut texts = files.flat_map(|it| self.workspace.files.read(&full_path(it)));
             texts.any(|it| memchr::memmem::find(&it, name.as_bytes()).is_some())
                 || deploy.source.method.variables.values().any(|it| it == name)
         };
-        let is_like_own = |deploy: &StackDeploy| {
-            let shares_files = deploy.source.files.first() == own.files.first();
-            (shares_files || deploy.stack_name() == inputs.name)
+        // Another environment of this stack is not harmed if it uses the edited file, and so gets the new name too. The
+        // name has a hash of the content, so its config must also have the same content.
+        let follows_rename = |deploy: &StackDeploy| {
+            let shares_first_file = deploy.source.files.first() == own.files.first();
+            (shares_first_file || deploy.stack_name() == inputs.name)
                 && deploy.source.files.iter().any(|it| real_path(it) == edited)
                 && deploy
                     .without_nodes()
@@ -35,7 +37,7 @@ impl FixSafetyGuard<'_> {
         };
         let mut others =
             self.deploys.iter().filter(|it| it.source.id != own.id || it.source.files != own.files);
-        if others.any(|it| mentions_name(it) && !is_like_own(it))
+        if others.any(|it| mentions_name(it) && !follows_rename(it))
             && let Some(fix) = &mut finding.fix
         {
             fix.safety = Safety::Unsafe;

@@ -78,10 +78,11 @@ impl<'a> Review<'a> {
         Some(self.with_all_rules.as_ref()?.analyze(&mut texts.clone()))
     }
 
-    /// Records the passwords that have another finding, such as one about their quotes. In a secret, those would become
-    /// a part of one copy of the password, and be removed from the others.
+    /// Records the *doubtful* passwords: those with a finding that says that the service might get another value than
+    /// the one that is meant, for example because of quotes or an unescaped `$`. A secret would take the text
+    /// literally, so these must not be moved into one.
     fn note_doubtful_passwords(&mut self, analysis: &Analysis) {
-        let others: Vec<Span> = analysis
+        let misread_spans: Vec<Span> = analysis
             .diagnostics
             .iter()
             .filter(|it| is_about_spelling(it))
@@ -89,16 +90,20 @@ impl<'a> Review<'a> {
             .collect();
         for exposure in &analysis.stack.exposures {
             let span = exposure.span;
-            if others.iter().any(|it| {
+            let touches_password = |it: &Span| {
                 it.source == span.source && it.start() <= span.end() && span.start() <= it.end()
-            }) {
+            };
+            if misread_spans.iter().any(touches_password) {
                 self.doubtful_passwords
                     .insert((exposure.service.clone(), exposure.leak.name.clone()));
             }
         }
     }
 
-    /// Removes the fixes that would move a doubtful password into a secret.
+    /// Removes the fixes that would move a *doubtful* password into a secret. That is one which has had another
+    /// finding, such as an unescaped `$`, so that the value in use may not be the one in the file.
+    ///
+    /// Returns the index of each such finding, with the reason.
     fn spare_doubtful_passwords(&self, analysis: &mut Analysis) -> Vec<Refusal> {
         let doubtful = analysis.stack.exposures.iter().filter(|it| {
             self.doubtful_passwords.contains(&(it.service.clone(), it.leak.name.clone()))
@@ -121,11 +126,13 @@ impl<'a> Review<'a> {
         refusals
     }
 
-    /// Objects to what a `trial` does to the stack that is being fixed.
+    /// Returns the reasons to reject the fixes of a `trial` for the warnings and errors that they add to their own
+    /// stack.
     fn harms_to_own_stack(&mut self, trial: &FixTrial) -> Vec<Objection> {
+        // With `--select`, the trial's analysis lacks some rules, but a fix must not break those either.
         let fuller = self.fuller_analysis(&trial.after.texts);
         let after = Health::of(fuller.as_ref().unwrap_or(&trial.after.analysis));
-        // With `--live`, the secret that replaces a password is always missing. That needs no further analysis.
+        // Some new findings are expected: with `--live`, the secret that replaces a password is always missing.
         let changes_secrets = external_secrets(&trial.before.analysis.stack)
             != external_secrets(&trial.after.analysis.stack);
         let is_expected = |(_, rule)| is_announced(rule, trial, changes_secrets);
@@ -133,19 +140,22 @@ impl<'a> Review<'a> {
             return Vec::new();
         }
 
-        // A report leaves out some findings, such as an unused comment that another stack needs. So only a new
-        // analysis proves that a problem is new.
+        // `own_problems` can come from a report, which leaves out some findings, such as an unused comment that another
+        // stack needs. So only a new analysis of the unfixed files proves that a problem is new.
         let inputs = self.with_all_rules.as_ref().unwrap_or(self.inputs);
         let analyze = || Health::of(&inputs.analyze(&mut trial.before.texts.clone()));
         let before = self.own_before.get_or_insert_with(analyze);
         before.added_problems(&after, trial, &inputs.deploy.label())
     }
 
-    /// Objects to what a `trial` does to the first of the stacks with these `indexes` that it harms.
+    /// Tries the fixes of a `trial` on the other stacks with these `indexes`. Returns the objections of the first stack
+    /// that would get a new problem.
     fn harms_to_other_stacks(&mut self, indexes: &[usize], trial: &FixTrial) -> Vec<Objection> {
         let Self { fixer, inputs, .. } = *self;
         // A fix that harms one stack usually harms all, so the rest wait for the result of the first.
-        for group in <[_; 2]>::from(indexes.split_at(indexes.len().min(1))) {
+        let (first, rest) = indexes.split_at(indexes.len().min(1));
+        for group in [first, rest] {
+            // Each thread needs to own its stack, so the stacks leave the cache and are put back below.
             let stacks = group.iter().map(|it| (*it, self.others.remove(it))).collect();
             let tried = in_parallel(stacks, |(index, known): (usize, Option<OtherStack>)| {
                 let mut stack = known.unwrap_or_else(|| OtherStack::read(index, fixer));
@@ -233,6 +243,8 @@ fn foreign_secret(secret: &str, label: &str, trial: &FixTrial) -> Objection {
 }
 
 impl FixReview for Review<'_> {
+    /// Prepares a round of fixes: marks those as unsafe that change a working deploy, and removes those that must not
+    /// be tried. Returns the reasons for the latter.
     fn start_round(
         &mut self,
         texts: &Sources,
@@ -249,6 +261,8 @@ impl FixReview for Review<'_> {
             &mut analysis.diagnostics,
         );
 
+        // Record the problems with which this round's trials are compared, including those that `--select` hides. The
+        // cached states belong to the previous round.
         let fuller = self.fuller_analysis(texts);
         let whole = fuller.as_ref().unwrap_or(analysis);
         self.own_problems = ProblemCounts::of(&whole.diagnostics);
@@ -263,6 +277,8 @@ impl FixReview for Review<'_> {
         refusals
     }
 
+    /// Returns the reasons to reject the fixes of a `trial`, from the first test that finds any: new problems in this
+    /// stack, a lost password, a secret that another stack would get too, and new problems in other stacks.
     fn objections(&mut self, trial: &FixTrial) -> Vec<Objection> {
         let own = self.harms_to_own_stack(trial);
         if !own.is_empty() {

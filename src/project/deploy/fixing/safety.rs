@@ -130,6 +130,7 @@ impl<'a> FixSafetyGuard<'a> {
         let indexes: BTreeSet<_> =
             edited_files.flat_map(|(path, _)| self.users_of(&path)).collect();
 
+        // The ID alone doesn't identify a deploy: it is `None` outside a repository, and `-c` can replace the files.
         let own = &inputs.deploy.source;
         let is_other = |index: &usize| {
             let source = &self.deploys[*index].source;

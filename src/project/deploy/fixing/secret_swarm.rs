@@ -32,13 +32,17 @@ impl SecretSwarm {
         swarms
     }
 
+    /// Returns the swarms that a `deploy` goes to, each with the way in which a suggested `docker secret create`
+    /// reaches it.
     fn of(deploy: &StackDeploy) -> Vec<Self> {
         let source = &deploy.source;
         let selected = deploy.swarm_selection().map(|it| SwarmSelection::clone(it));
+        // If this run reads a swarm, as with `--live`, its options are known to work.
         if let Some(selection) = selected.clone().filter(|it| it.is_read) {
             return vec![Self { selection, ..Self::default() }];
         }
 
+        // If the script always runs Docker through `ssh`, each known address is a swarm.
         let addresses: Option<Vec<_>> =
             source.routes.iter().map(|it| it.ssh_address.as_ref()).collect();
         if let Some(addresses) = addresses.filter(|it| !it.is_empty()) {
@@ -47,6 +51,8 @@ impl SecretSwarm {
 
         let has_target = source.routes.iter().any(|it| it.target.selects_swarm());
         let is_plain_docker = source.method.tool() == Tool::Docker;
+        // If the deploy goes to another swarm, but the options for that are unknown, the user has to fill in a
+        // placeholder. A plain command would go to the current context.
         let selection = match selected.filter(|it| it != SwarmSelection::DEFAULT) {
             Some(selection) => selection,
             None if has_target && is_plain_docker => SwarmSelection::some_ssh_host(),
@@ -57,10 +63,11 @@ impl SecretSwarm {
         let is_pipeline = |path: &str| {
             matches!(path.rsplit(['.', '/']).next(), Some("yml" | "yaml" | "Jenkinsfile"))
         };
-        let needs_words = selection.has_placeholder()
+        // If the command alone might not reach the right swarm, a description says which one is meant.
+        let needs_description = selection.has_placeholder()
             || !is_plain_docker
             || deploy.script().is_some_and(is_pipeline);
-        vec![if needs_words {
+        vec![if needs_description {
             Self { selection, description: Some(describe(deploy)), ..Self::default() }
         } else {
             Self { selection, wrapper: source.method.sudo.clone(), description: None }

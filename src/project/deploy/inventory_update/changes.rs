@@ -9,9 +9,11 @@ use swarm_plan_lint::deploy_tools::tree::scalar_text;
 use crate::deploy::inventory_update::nodes::omitted_value;
 use crate::deploy::inventory_update::{Comparison, differing_keys, entries, items};
 
-/// Returns one line for each difference between the file `before` and `after` its update.
+/// Returns one line for each difference between the inventory `before` and `after` its update, such as
+/// `+ secret api_key`. `-` marks a removal, and `~` an edit.
 pub(super) fn between(before: &Comparison, after: &Comparison) -> Vec<String> {
     let mut lines = of_nodes(before, after);
+    // In a comparison, `old` is the file and `new` is the swarm. Here, the two versions of the file are compared.
     let old = &before.old.root;
     let new = &after.old.root;
     for kind in ["secret", "config", "network", "service"] {
@@ -37,12 +39,15 @@ pub(super) fn of_kept_node(name: &str) -> String {
     )
 }
 
+/// Returns one line for each node that an update of the inventory removes (`-`), edits (`~`) or adds (`+`).
 fn of_nodes(before: &Comparison, after: &Comparison) -> Vec<String> {
     let mut lines = Vec::new();
     for (index, node) in before.file.nodes.iter().enumerate() {
         let name = &node.name.value;
+        // `pairs` has each node's index in the swarm, which identifies it in both versions of the file.
         let Some(kept) = after.pairs.iter().position(|it| *it == before.pairs[index]) else {
             lines.push(format!("- node {name}"));
+            // Also show the keys that only the user knows, such as `firewall`, because no export can restore them.
             let keys = before.lost_keys[index].iter().map(|it| (&it.key.text, &it.node));
             lines.extend(
                 keys.map(|(key, value)| format!("- {key} of {name}: {}", shown(key, value))),
@@ -51,6 +56,7 @@ fn of_nodes(before: &Comparison, after: &Comparison) -> Vec<String> {
         };
 
         let mut keys = edits("", &before.old.nodes()[index].node, &after.old.nodes()[kept].node);
+        // The comparison above uses exports, which omit the version of the Engine.
         if let (Some(old), Some(new)) =
             (node.engine.as_deref(), after.file.nodes[kept].engine.as_deref())
             && old != new

@@ -38,7 +38,7 @@ impl<'a> Editor<'a> {
         )
     }
 
-    /// Adds an entry to a mapping.
+    /// Adds an entry to a mapping. Some layouts are only prepared for it, and get the entry in the next round of edits.
     pub(super) fn insert(
         &mut self,
         mapping: &YamlCursor,
@@ -46,17 +46,20 @@ impl<'a> Editor<'a> {
         value: YamlFragment,
     ) -> Edited {
         match &mapping.node().value {
+            // An alias cannot take entries, so `*defaults` first becomes `{<<: *defaults}`.
             _ if mapping.node().place.via.is_some() => {
                 self.replace(mapping, &format!("{{<<: {}}}", mapping.as_written()))
             }
             Value::Map(map) if !map.is_empty() => {
                 self.write(mapping, mapping.insert_entry(key, value))
             }
-            // A section is easier to read with one line for each entry.
+            // A top-level section is easier to read with one line for each entry, so its `{}` is first removed.
             Value::Map(_) if self.is_section_on_own_line(mapping) => self.replace(mapping, ""),
+            // A key with nothing after its colon gets the entry on the line below.
             Value::Null if mapping.insert_entry(key, value.clone()).is_some() => {
                 self.write(mapping, mapping.insert_entry(key, value))
             }
+            // Any other empty value, such as `~` or a nested `{}`, becomes `{key: value}`.
             _ => self.replace(mapping, &YamlFragment::Map(vec![(key.to_owned(), value)]).flow()),
         }
     }
@@ -70,6 +73,8 @@ impl<'a> Editor<'a> {
             return self.write(list, list.append_all(items));
         }
 
+        // An empty list is replaced. In a top-level section, mappings get one line each, and anything else is written
+        // as `[a, b]`.
         let has_mappings = items.iter().any(|it| it.flow().starts_with('{'));
         if has_mappings && self.is_section_on_own_line(list) {
             let start = if self.text.contains("\r\n") { "\r\n  - " } else { "\n  - " };
@@ -124,6 +129,7 @@ impl<'a> Editor<'a> {
                 return Err(refusal(at));
             }
 
+            // The edit also deletes the comments above the entry, so put back those that have a line to themselves.
             let above = self.document.comments.iter().map(|it| it.span);
             for comment in above.filter(|it| span.contains(*it) && it.end() <= start) {
                 let line_start = self.text[..comment.start()].rfind('\n').map_or(0, |it| it + 1);
@@ -135,8 +141,9 @@ impl<'a> Editor<'a> {
         Ok(())
     }
 
-    /// Returns the edited text, or `None` if there are no edits.
+    /// Applies one round of edits and returns the new text, or `None` if there are no edits.
     pub(super) fn finish(self) -> Option<String> {
+        // Removals wait for a round without writes, because new entries are placed next to the old ones.
         let mut edits = if self.writes.is_empty() { self.removals } else { self.writes };
         if edits.is_empty() {
             return None;
@@ -150,6 +157,7 @@ impl<'a> Editor<'a> {
         let mut text = String::new();
         let mut copied = 0;
         for edit in edits {
+            // An edit that overlaps an earlier one is left to the next round.
             if edit.span.start() >= copied {
                 text.push_str(&self.text[copied..edit.span.start()]);
                 text.push_str(&edit.replacement);

@@ -100,10 +100,13 @@ struct Comparison {
 }
 
 impl Comparison {
+    /// Reads the `text` of an inventory, and pairs its nodes with those of the `live` swarm. Both are also exported, so
+    /// that they can be compared regardless of spelling.
     fn of(text: &str, live: &Cluster) -> Self {
         let (file, _) = inventory::read(SourceId::default(), text);
         let pairs = pair_nodes(&file, live);
 
+        // A paired node keeps the name that the file gives it. A new node whose name is taken gets its ID as a suffix.
         let mut live = live.clone();
         for (index, node) in live.nodes.iter_mut().enumerate() {
             if let Some(entry) = pairs.iter().position(|it| *it == Some(index)) {
@@ -112,6 +115,7 @@ impl Comparison {
                 node.name.value = format!("{}-{}", node.name.value, node.id.value);
             }
         }
+        // A node that the swarm lacks will be removed with keys that no export can restore, such as `firewall`.
         let root = yaml::parse(SourceId::default(), text).root;
         let top = YamlCursor::top(SourceId::default(), text, &root);
         let lost_keys = file.nodes.iter().zip(&pairs).map(|(node, pair)| {
@@ -199,11 +203,12 @@ pub fn update(
 
     let mut before = Comparison::of(text, &live);
     let mut kept = Vec::new();
+    // Made-up nodes, such as those of an unedited generated file, can be replaced without these checks.
     if !has_assumed_nodes(text, &file) {
         before.require_same_swarm()?;
         kept = committed.map_or_default(|it| before.uncommitted_absent_nodes(it));
         if !kept.is_empty() {
-            // As nodes of the swarm, they stay, and no edit of an anchor can change them unnoticed.
+            // Treat them as nodes of the swarm, so that they stay, and no edit of an anchor changes them unnoticed.
             live.nodes.extend(kept.iter().cloned());
             before = Comparison::of(text, &live);
         }
@@ -215,9 +220,12 @@ pub fn update(
     if !text.ends_with('\n') {
         text.push_str(if text.contains("\r\n") { "\r\n" } else { "\n" });
     }
+    // One edit can require another, as when a node inherits from an anchor, so repeat until nothing differs. If that
+    // never happens, the edits undo each other.
     for _ in 0..MAX_ROUNDS {
         let current = Comparison::of(&text, &live);
         let Some(edited) = edit_once(&text, &current)? else {
+            // The result must still be valid, and have the keys that only the user knows, such as `firewall`.
             read_editable(&text).map_err(|_| UpdateRefusal::WrongResult)?;
             if !current.keeps_manual_settings_of(&before) {
                 return Err(UpdateRefusal::WrongResult);
@@ -233,6 +241,8 @@ pub fn update(
 
 /// Reads an inventory, and fails unless it is one YAML document without a mistake that an update could make worse.
 fn read_editable(text: &str) -> Result<Cluster, UpdateRefusal> {
+    // An inventory can also be JSON or the table of `docker node ls`, but only YAML can be edited. JSON would pass as
+    // YAML, so it is recognized first.
     let json = serde_json::Deserializer::from_str(text);
     let first_value = json.into_iter::<serde_json::Value>().next().and_then(Result::ok);
     if first_value.is_some_and(|it| it.is_object() || it.is_array())
@@ -251,7 +261,8 @@ fn read_editable(text: &str) -> Result<Cluster, UpdateRefusal> {
     if let Some(problem) = problems.iter().find(|it| is_mistake(&it.kind)) {
         return Err(UpdateRefusal::Mistake(line_number(text, problem.span)));
     }
-    // A short stack file is also a valid list of services.
+    // A file without nodes must clearly be an inventory. `services` doesn't show that, because a short stack file is
+    // also a valid list of services.
     if cluster.nodes.is_empty() && (cluster.services.is_some() || !inventory::has_section(text)) {
         return Err(UpdateRefusal::NoInventory);
     }

@@ -51,9 +51,12 @@ pub(super) fn manual_keys(top: &YamlCursor, node: &Named<Node>) -> Vec<yaml::Ent
     entries(settings).iter().filter(|it| is_manual(&it.key.text)).cloned().collect()
 }
 
-/// Edits, removes and adds nodes.
+/// Makes the nodes of an inventory match the swarm: edits the keys that differ, removes the nodes that the swarm lacks,
+/// and adds its new ones. `top` is the root of the file.
 pub(super) fn update(top: &YamlCursor, comparison: &Comparison, editor: &mut Editor) -> Edited {
     let Comparison { file, live, pairs, old, new, .. } = comparison;
+    // `old` and `new` are exports of the file and of the swarm, in which equal values have the same spelling. `pairs`
+    // has each listed node's index in the swarm.
     for ((listed, exported), index) in file.nodes.iter().zip(old.nodes()).zip(pairs) {
         let WrittenNode { whole, settings } =
             WrittenNode::find(top, listed).ok_or_else(|| refusal(top))?;
@@ -80,15 +83,17 @@ struct NodeUpdate<'a> {
 }
 
 impl NodeUpdate<'_> {
-    /// Updates the settings that have these `keys` in an export.
+    /// Updates a node in the inventory. `keys` are the settings that differ from the swarm, as an export spells them.
     fn apply(&self, keys: Vec<&str>, editor: &mut Editor) -> Edited {
         let settings = &self.settings;
+        // The short forms `m1: manager` and `- m1` have no room for settings, so they first become
+        // `m1: {role: manager}` and `- {name: m1}`. The next round of edits updates the keys.
         if settings.node().as_text().is_some() && !keys.is_empty() {
             let key = if settings.key().is_some() { "role" } else { "name" };
             return editor.replace(settings, &format!("{{{key}: {}}}", settings.as_written()));
         }
 
-        // An export omits the version, so it is only kept current in a file that has it.
+        // An export omits the Engine's version, so it is only kept current in a file that has it.
         if let (Some(old), Some(new)) = (&self.listed.engine, &self.live.engine)
             && old.value != new.value
         {
@@ -98,9 +103,13 @@ impl NodeUpdate<'_> {
         keys.into_iter().try_for_each(|it| self.update_key(it, editor))
     }
 
+    /// Gives one `key` of a node in the inventory the value that it has in the swarm.
     fn update_key(&self, key: &str, editor: &mut Editor) -> Edited {
         let Self { settings, listed, live, .. } = self;
+        // This is `None` if the export of the swarm omits the key, as it does for a default value.
         let value = self.fresh.get(key).map(|it| self.export.written(it));
+        // Existing labels and plugins are edited one by one, which keeps their comments. Labels with `<<` are replaced
+        // as a whole, because the inherited ones are written elsewhere.
         let collection = child(settings, key).filter(|it| !it.children().is_empty());
         match (key, value, collection) {
             ("labels", _, Some(at)) if !has_merge_key(&at) => {
@@ -112,6 +121,7 @@ impl NodeUpdate<'_> {
             ("plugins", Some(_), Some(at)) => {
                 update_items(&at, self.fresh.get(key), self.export, editor)
             }
+            // The file can have these amounts under either key, or under `resources`.
             ("cpus" | "nano_cpus", Some(value), _) => self.update_cpus(key, value, editor),
             ("memory" | "memory_bytes", Some(value), _) => self.update_memory(value, editor),
             (_, Some(value), _) => editor.set(settings, key, value),
@@ -217,16 +227,18 @@ fn update_labels(
     Ok(())
 }
 
-/// Adds each new node to the section for its role, or else to `nodes`.
+/// Adds each node that only the swarm has to the inventory's section for its role, or else to `nodes`.
 fn add_nodes(top: &YamlCursor, comparison: &Comparison, editor: &mut Editor) -> Edited {
     for index in comparison.added_nodes() {
         let is_manager = comparison.live.nodes[index].role.value == Role::Manager;
         let group = if is_manager { "managers" } else { "workers" };
+        // A file can also list its nodes at the top level, without any section.
         let section = if inventory::has_only_nodes(top.node()) {
             Some(top.clone())
         } else {
             child(top, group).or_else(|| child(top, "nodes"))
         };
+        // Create the missing section. The next round of edits fills it.
         let Some(section) = section else { return editor.set(top, "nodes", "{}") };
 
         let entry = &comparison.new.nodes()[index];

@@ -6,7 +6,8 @@ use swarm_plan_lint::rules::framework::edit::{YamlCursor, YamlFragment};
 use crate::deploy::inventory_update::editor::{Edited, Editor, refusal};
 use crate::deploy::inventory_update::{Comparison, Export, child, differing_keys, entries, items};
 
-/// Edits the sections that differ from the swarm, and adds those that the file lacks.
+/// Edits the sections of an inventory other than `nodes`, such as `secrets`, where they differ from the swarm, and adds
+/// those that the file lacks. `top` is the root of the file.
 pub(super) fn update(top: &YamlCursor, comparison: &Comparison, editor: &mut Editor) -> Edited {
     let export = &comparison.new;
     for entry in entries(Some(&export.root)).iter().filter(|it| it.key.text != "nodes") {
@@ -23,10 +24,12 @@ pub(super) fn update(top: &YamlCursor, comparison: &Comparison, editor: &mut Edi
 
         let is_list = section.node().as_list().is_some();
         match key {
+            // The section is an alias, as in `secrets: *names`. Editing the anchor could change its other uses.
             _ if section.node().place.via.is_some() => return Err(refusal(&section)),
             "cluster" => update_settings(&section, &old, new, export, editor)?,
             "networks" if is_list => update_network_names(&section, comparison, editor)?,
-            // This is the output of `docker service inspect`. The next round fills the section in the short form.
+            // A list is the output of `docker service inspect`. It is emptied, and the next round writes the short
+            // form.
             "services" if is_list => editor.replace(&section, "{}")?,
             "networks" | "services" => update_named(&section, &old, new, comparison, editor)?,
             _ => update_items(&section, Some(new), export, editor)?,
@@ -47,13 +50,15 @@ pub(super) fn block(value: &Node, export: &Export) -> YamlFragment {
     }
 }
 
-/// Gives a list the items of `new`, and keeps the order of those that it has.
+/// Edits a `list` in the inventory so that it has the items of `new`, a list in the `export` of the swarm. The items
+/// that it already has keep their order, and the others are appended.
 pub(super) fn update_items(
     list: &YamlCursor,
     new: Option<&Node>,
     export: &Export,
     editor: &mut Editor,
 ) -> Edited {
+    // Keys that start with `x-` are the user's own, so the swarm never has them.
     let is_same = |old: &Node, new: &Node| {
         old == new
             || (old.as_map().is_some()
@@ -88,7 +93,8 @@ fn update_settings(
     Ok(())
 }
 
-/// Updates a mapping from names to networks or services.
+/// Updates the `networks` or `services` of an inventory, as a mapping by name. `old` and `new` are that `section` in
+/// the exports of the file and of the swarm.
 fn update_named(
     section: &YamlCursor,
     old: &Node,
@@ -97,7 +103,7 @@ fn update_named(
     editor: &mut Editor,
 ) -> Edited {
     let export = &comparison.new;
-    // A manager cannot see the local networks of other nodes.
+    // A manager cannot see the local networks of other nodes, so they stay although the swarm seems to lack them.
     let is_local_network = |entry: &YamlCursor| {
         let mut networks = comparison.file.networks.iter().flatten();
         networks.any(|it| {
@@ -107,6 +113,7 @@ fn update_named(
 
     for name in differing_keys(old, new) {
         match (section.child(name).zip(old.get(name)), new.get(name)) {
+            // The output of `docker service inspect` has other keys than an export, so it is replaced as a whole.
             (Some((entry, _)), Some(new)) if is_in_api_format(entry.node()) => {
                 editor.replace(&entry, export.written(new))?;
             }
@@ -120,6 +127,7 @@ fn update_named(
                     YamlFragment::Inline(export.written(new).to_owned()),
                 )?;
             }
+            // The entry has to go, but it is not written in this section itself.
             (None, None) => return Err(refusal(section)),
         }
     }
