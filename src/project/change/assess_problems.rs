@@ -58,13 +58,17 @@ enum OldSide {
 }
 
 impl<'o> Scale<'o> {
-    /// Returns the scale for a deploy after `old`. New findings are listed from the severity `least` on.
+    /// Returns the settings that decide how `diff` weighs the problems of deploying `inputs` on top of `old`.
+    ///
+    /// New findings are listed from the severity `least` on. With `excuses_outage`, as in `diff --live --new`, the
+    /// deploy is not blamed for services that are already down.
     pub fn new(
         inputs: &DeployInputs,
         old: &'o OldState,
         least: Severity,
         excuses_outage: bool,
     ) -> Self {
+        // A swarm has no stack files. Only a comparison with a revision has an `impact`, unlike `diff old.yml new.yml`.
         let old_side = match (old.stack(), old.impact()) {
             (None, _) => OldSide::Swarm { excuses_outage },
             (Some(_), None) => OldSide::File,
@@ -165,11 +169,8 @@ impl<'o> Scale<'o> {
         }
     }
 
-    /// Raises or drops the `weight` of a finding that is a risk, depending on what the deploy changes.
-    ///
-    /// A risk is raised if Docker might reject the update of the object that it is about. An old risk that does not
-    /// concern this deploy is dropped, but only between two versions of the files, where the edit is under review and
-    /// not the state of the swarm. An old warning about a port that stays as it is concerns no deploy.
+    /// Raises or drops the `weight` of a finding that is only a risk, depending on what the deploy changes. For
+    /// example, an old warning about `db` should not count against an edit of `web`.
     fn adjust_risk(
         self,
         weight: ProblemAssessment,
@@ -180,10 +181,16 @@ impl<'o> Scale<'o> {
             return weight;
         }
 
+        // Docker might reject the update of the object that the finding is about.
         if might_stop(finding, diff) {
-            weight.with_effect(Effect::MightStop)
-        } else if is_old_warning_about_untouched_port(finding, diff)
-            || (!self.is_against_swarm() && is_unrelated_old_risk(finding, diff))
+            return weight.with_effect(Effect::MightStop);
+        }
+
+        // Between two versions of the files, only the edit is under review. Against a swarm, its state is too, so
+        // old risks still count there, except for those of a published port that stays as it is.
+        let reviews_only_edit = !self.is_against_swarm();
+        if is_old_warning_about_untouched_port(finding, diff)
+            || (reviews_only_edit && is_unrelated_old_risk(finding, diff))
         {
             weight.with_effect(Effect::None)
         } else {
@@ -216,7 +223,8 @@ impl<'o> Scale<'o> {
         // The report has to say why Docker rejects the files. An old mistake is listed only if no new one does.
         let rejects = |(_, weight): &(_, ProblemAssessment)| weight.effect() == Effect::Rejects;
         if !findings.iter().any(rejects) {
-            // The report counts the old mistakes of an edited stack. For any other, one reason is enough.
+            // If the change edits a stack that was already rejected, the report counts its old mistakes, and needs them
+            // all. Otherwise, one is enough to explain the rejection.
             let max_listed = if blame_if_not_new == Blame::Past { usize::MAX } else { 1 };
             findings.extend(old_findings.into_iter().filter(rejects).take(max_listed));
         }
@@ -226,10 +234,12 @@ impl<'o> Scale<'o> {
         WeighedDeploy { findings, unexplained }
     }
 
-    /// Returns the findings that affect the status of the deploy, and the other new ones from the level `least` on.
+    /// Returns the findings that `diff` may list: those that affect the status of the deploy, and the other new ones
+    /// that have at least the severity `self.least`, or whose rule is always shown.
     fn candidates<'a>(self, outcome: &'a DeployAnalysis) -> Vec<StatusFinding<'a>> {
         let mut candidates = outcome.status_findings();
-        // After a rejected version, each service only seems to start anew.
+        // If Docker rejects the old files, the diff shows every service as newly started, even an unedited one. That
+        // must not bring up all of their old risks, so an old finding only stays if it fails the deploy.
         if self.old_files.is_some_and(|it| it.is_refused) {
             candidates.retain(|it| it.finding.is_new() || it.status == DeployStatus::Fails);
         }
@@ -303,7 +313,8 @@ fn cause_of_pending_tasks<'a>(outcome: &'a DeployAnalysis) -> Option<&'a Finding
     outcome.report.findings.iter().find(|it| it.fails_deploy() && it.keeps_tasks_pending())
 }
 
-/// Returns how the deploy fails, unless one of the `findings` says so.
+/// Returns how the deploy fails according to its `diff` and its simulation, unless one of the `findings` already
+/// reports a failure that is at least as serious. A finding can be missing because its rule is turned off.
 fn unexplained_failure(
     outcome: &DeployAnalysis,
     diff: &Diff,
@@ -312,8 +323,8 @@ fn unexplained_failure(
 ) -> Option<Effect> {
     let worst = findings.iter().map(|(_, weight)| weight.effect()).max().unwrap_or(Effect::None);
 
-    // The plan is no more certain than the inventory and the findings that it rests on.
-
+    // A failure of the simulation is not certain if part of the nodes' description was not understood. Neither is it
+    // if it only affects services whose placement rests on a guess, such as the default in `${ZONE:-east}`.
     let doubted_services =
         findings.iter().filter_map(|(finding, _)| outcome::doubted_service(finding));
     let reliable_plan = if is_inventory_half_read {

@@ -327,11 +327,13 @@ fn further_commands(chosen: &[StackDeploy], pairs: &[Option<usize>]) -> Vec<bool
 /// Whether `new` is only another command for the stack that `other` deploys, as when a pipeline is added for a stack
 /// that `deploy.sh` already deploys. It is unless their environments, targets or inventories are known to differ.
 fn is_further_command(new: &StackDeploy, other: &StackDeploy) -> bool {
-    // Labels distinguish stacks of one name by their commands only if they have no other known difference.
+    // Reports tell stacks of one name apart by a *qualifier*, such as `staging`. It names the command, as in
+    // `deployed by deploy.sh:3`, only if discovery has found no other difference.
     let is_qualified_by_command =
         |deploy: &StackDeploy| deploy.source.qualifier.as_ref().is_some_and(|it| it.names_command);
     let has_same_name_and_files =
         || new.source.name == other.source.name && new.source.files == other.source.files;
+    // Another env file, or another value such as `MODE=staging`, suggests another environment.
     let adds_env_file =
         || new.all_env_files().any(|file| !other.all_env_files().any(|it| it == file));
     let has_other_value = |(name, value): (&String, &String)| {
@@ -368,11 +370,13 @@ fn missing_stacks(
     chosen: &[StackDeploy],
     request: &ChangeRequest,
 ) -> Vec<usize> {
+    // The user asks about all stacks in a directory.
     if let Some(directory) = &request.directory {
         return earlier.unmatched_below(directory);
     }
 
-    // With `-c shop.yml`, only the named stack is compared, and the stack that it replaces under a new name.
+    // With `-c shop.yml`, the user asks about that stack alone. An old stack then only counts if this one replaces it:
+    // the two share a file, and their scripts give them different names, as when `shop` becomes `market`.
     let is_replaced = |old_index: usize| {
         predecessors.iter().zip(chosen).any(|(predecessor, new)| {
             *predecessor == Predecessor::SharedFile(old_index)
@@ -395,6 +399,7 @@ fn removed_stacks(
 ) -> Vec<Removed> {
     let mut removed = Vec::new();
     for &index in missing {
+        // If the analysis of its script stopped at a limit, the command that deploys it may still be there.
         if may_be_beyond_limit(&old_deploys[index], &*today.workspace.files, project) {
             continue;
         }
@@ -467,10 +472,11 @@ fn with_relative_paths(mut deploy: StackDeploy) -> StackDeploy {
     deploy.map_paths(relativize_path)
 }
 
-/// Rebuilds an `old` stack with today's settings, in case a typo in its file or script hides the stack from discovery.
+/// Rebuilds an `old` stack that today's search for stacks has not found, in case a typo in its file or script only
+/// hides it. The result has today's settings, and no deploy command, because none is known today.
 ///
-/// Returns `None` if one of its files is deleted or excluded, all of its files belong to other stacks, or the settings
-/// cannot be read.
+/// Returns `None` if the stack seems to be gone on purpose: one of its files is deleted or excluded, or all of its
+/// files belong to other stacks. Also returns `None` if the settings cannot be read.
 fn hidden_stack(
     old: &StackDeploy,
     today: &StacksToCheck,

@@ -78,10 +78,10 @@ pub(super) fn judge_after<T>(
     })?
 }
 
-/// Adds the warnings that follow from a rejected base to `outcome`, and logs the result.
+/// Adds to the `outcome` of a deploy what follows from its `old` state, once the rules have run, and logs the result.
 ///
-/// With `min_compared_severity`, also records which findings are new and which outages they cause. Otherwise, the
-/// findings name the commit that replaced a rejected base, if any.
+/// `min_compared_severity` is the lowest severity at which findings are marked as new or existing. It is `None` if
+/// only the problems of the update itself are wanted, as in the Git hook and the editor.
 fn complete_outcome(
     outcome: &mut DeployAnalysis,
     inputs: &DeployInputs,
@@ -95,12 +95,15 @@ fn complete_outcome(
         set_ages(outcome, old, prepared, sources, inputs, severity);
         add_outages_to_new_findings(outcome, &prepared.stack);
     } else {
+        // If Docker rejects the base, an older commit replaces it. The hook and the editor print no summary that could
+        // say so, so the findings have to.
         name_compared_commit(&mut outcome.report.findings, old);
     }
     debug_log::deploy_outcome(&inputs.deploy, outcome, sources);
 }
 
-/// Runs the rules for one deploy after `old`, among the other stacks of its swarm.
+/// Runs the rules for a deploy of `inputs` on top of `old`, among the other stacks of its swarm, and passes the outcome
+/// to `work`. `parsed` is the stack if it has been loaded. Fails if Docker rejects the new files.
 fn deploy_after<T>(
     inputs: &DeployInputs,
     parsed: Option<(Sources, Stack)>,
@@ -115,6 +118,7 @@ fn deploy_after<T>(
         context: context_after(inputs, old, in_swarm.as_ref(), scope),
         scope,
         allows_rejection: false,
+        // The last argument is the diff as if Docker accepted the files, which here is the real one.
         observe: &|prepared, diff| collect_change_facts(inputs, old, prepared, diff, diff),
     };
     trial
@@ -183,10 +187,12 @@ fn context_after<'a>(
     in_swarm: Option<&'a StackInSwarm>,
     scope: JudgmentScope,
 ) -> DeployContext<'a> {
-    // The shared simulation of the swarm can be used if it starts from this old state, or from the real swarm.
+    // The stacks of a swarm share one simulation. It only fits if it starts from this old state, or from the real
+    // swarm.
     let starts_from_real_swarm = || old.stack().is_none() && inputs.context().running().is_some();
     let can_reuse_simulation = in_swarm.is_some() || starts_from_real_swarm();
-    // The analysis of the files alone has found their secrets.
+    // `AssumedChange` is a second pass, with only the rules that depend on what runs. The first pass, over the files
+    // alone, has already done the slow search for secrets.
     let depth = if scope.rules == RulesToRun::AssumedChange {
         WITHOUT_SECRET_SEARCH
     } else {
@@ -328,6 +334,8 @@ fn collect_change_facts(
 }
 
 /// Returns the file edits that `diff` does not show, such as a new default in `${TAG:-2}` while the shell sets `TAG`.
+///
+/// `if_accepted` equals `diff`, unless Docker rejects both versions. It then compares their valid parts.
 fn file_edits(
     new: ChangedDeploy,
     old_inputs: &DeployInputs,

@@ -77,12 +77,16 @@ impl OldState {
 }
 
 impl ConfigVersions<'_> {
-    /// Compares the contents. Returns `None` if one is unknown, binary or also a secret, or if no line differs.
+    /// Counts the lines that a config gains and loses, and lists those that a report may show at this level of
+    /// `detail`.
+    ///
+    /// Returns `None` if one of the two contents is unknown, binary or also a secret, or if no line differs.
     pub fn edit(self, detail: LineDetail) -> Option<ConfigEdit> {
         let [old_text, new_text] = self.texts()?;
         let [old, new] = [&old_text, &new_text].map(|it| it.lines().collect::<Vec<_>>());
 
-        // Each changed line is its side, where `true` is the new one, and its index.
+        // Each entry is `(is_added, at)`. `at` is an index into `new` for an added line, and into `old` for a removed
+        // one.
         let mut changed: Vec<(bool, usize)> = Vec::new();
         for step in bounded_steps(&old, &new).iter().filter(|it| it.tag() != DiffTag::Equal) {
             changed.extend(step.old_range().map(|at| (false, at)));
@@ -97,8 +101,10 @@ impl ConfigVersions<'_> {
         let mut edit =
             ConfigEdit { file, added, removed: changed.len() - added, ..ConfigEdit::default() };
         let line = |is_added: bool, at: usize| if is_added { new[at] } else { old[at] };
+        // Blank lines are counted above, but not listed.
         changed.retain(|&(is_added, at)| !line(is_added, at).trim().is_empty());
 
+        // An added line is marked as reindented if a removed one differs from it only in the whitespace at its ends.
         let removed = changed.iter().filter(|(is_added, _)| !is_added).map(|&(_, at)| old[at]);
         let removed: FxHashMap<_, _> = removed.map(|it| (it.trim(), it)).collect();
         let shown = |is_added: bool, at: usize, text: &str| {
@@ -113,6 +119,8 @@ impl ConfigVersions<'_> {
         let is_confidential = |text: &str| config::is_confidential(text, names.iter().copied());
         match detail {
             LineDetail::Counted => {}
+            // Not even `--show-secrets` lists the lines of a file that a stack uses as a secret, or that has a private
+            // key or lists passwords.
             _ if is_secret_elsewhere
                 || is_confidential(&old_text)
                 || is_confidential(&new_text) => {}
@@ -124,17 +132,17 @@ impl ConfigVersions<'_> {
             LineDetail::Masked => {
                 let committed = history::committed_lines(&self.inputs.deploy.source.root, &files);
                 let is_under_review = self.is_under_review();
-                let masked = [
-                    config::masked_lines(&old_text, &new_text),
-                    config::masked_lines(&new_text, &old_text),
-                ];
+                let masked_old = config::masked_lines(&old_text, &new_text);
+                let masked_new = config::masked_lines(&new_text, &old_text);
                 for (is_added, at) in changed {
                     if has_replaced_bytes(line(is_added, at)) {
+                        // Invalid bytes might be part of a binary key.
                         edit.undecodable += 1;
                     } else if (is_added && is_under_review)
                         || committed.contains(line(is_added, at))
                     {
-                        let text = &masked[usize::from(is_added)][at];
+                        // Readers can find this line in Git anyway: in the edit of a tracked file, or in a commit.
+                        let text = if is_added { &masked_new[at] } else { &masked_old[at] };
                         edit.has_masks |= text != line(is_added, at).trim_start();
                         edit.lines.push(shown(is_added, at, text));
                     } else {

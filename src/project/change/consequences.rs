@@ -40,7 +40,7 @@ pub struct Consequences {
 }
 
 impl Consequences {
-    /// Picks the consequences from the `outcome` of a deploy.
+    /// Picks from the `outcome` of a deploy the problems that updating from the previous version causes.
     ///
     /// The findings about the change, such as a renamed volume, always count. Those about the resulting state, such as
     /// a lack of memory, count only if they affect the deploy's status, and it `has_nodes` from an inventory.
@@ -54,7 +54,7 @@ impl Consequences {
                 .extend(status_findings.filter(|it| it.origin == FindingOrigin::State).cloned());
         }
 
-        // An old error in a service does no harm as long as the deploy starts no task of it.
+        // A service is *idle* if the deploy starts no task of it. An old error in such a service does no harm.
         let changes = outcome.diff.iter().flat_map(Diff::changes);
         let idle = changes.filter(|it| it.object == Object::Service && !starts_tasks(it));
         // `fails` is for a failure that only the comparison or the simulation shows, since findings report their own.
@@ -70,11 +70,15 @@ impl Consequences {
         }
     }
 
-    /// Moves the findings and the unnamed impacts to the report of their `stack`, so that it has each fault once.
+    /// Moves the findings about an update to the report of their `stack`, so that it has each fault once. `relation`
+    /// says how the change affects that stack.
+    ///
+    /// Also moves the *unnamed impacts*: findings that an ignore comment silences without naming what it accepts.
     fn move_findings_to(&mut self, stack: &mut StackReport, relation: ChangeProximity) {
         let mut findings = std::mem::take(&mut self.findings);
-        // A finding about the state is only a consequence if the change brings that state about. That can't be shown if
-        // all findings count as new.
+        // A finding about the change, such as a renamed volume, always stays. One about the resulting state, such as a
+        // lack of memory, only stays if the base did not have it. That can't be shown if all findings count as new, as
+        // with `pre-commit run --all-files`.
         let counts_in_full = relation == ChangeProximity::CountsInFull;
         let existed_before = |consequence: &Finding| {
             stack.findings.iter().any(|it| !it.is_new() && it.is_at_place_of(consequence))
@@ -164,6 +168,7 @@ impl RepositoryChange {
             Some((index, consequences))
         });
 
+        // The added findings can be copies of each other, or be accepted by a baseline file.
         report.settle(&today.baselines);
         by_index.into_iter().flatten().collect()
     }

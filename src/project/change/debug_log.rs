@@ -153,7 +153,8 @@ pub(super) fn deploy_outcome(deploy: &StackDeploy, outcome: &DeployAnalysis, sou
 /// Logs the key of each changed object, and the top-level settings in which it differs.
 fn changed_objects(deploy: &StackDeploy, diff: &Diff) {
     for change in diff.changes().filter(|it| it.outcome > Outcome::Ignored) {
-        // The rest of a field's name can have a value, as the name of a label can.
+        // Log only the first word of a field's name, such as `labels`. The rest, such as a label's key, can contain
+        // the value of a variable, which the log must not show.
         let is_separator = |character: char| !character.is_alphabetic() && character != '_';
         let mut settings: Vec<_> = change
             .fields

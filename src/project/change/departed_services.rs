@@ -70,8 +70,10 @@ fn services_today(old: &StackDeploy, today: &SharedFileSource) -> Option<BTreeSe
     Some(stack.services.into_iter().map(|it| it.name.value).collect())
 }
 
-/// Loads the `old` stack from the `files` of its revision, and returns its services as if they were running, except the
-/// `kept` ones. Services without mounts are left out, because they leave no data behind.
+/// Returns the services that a change takes out of a stack, as if they were running, so that the rules can see which
+/// data stays behind. Services without mounts have no such data, and are left out.
+///
+/// The `old` stack is loaded from the `files` of its revision. `kept` has the keys of the services that it still has.
 fn load_departed_services(
     old: &StackDeploy,
     files: &SharedFileSource,
@@ -85,9 +87,10 @@ fn load_departed_services(
     let context = DeployContext { depth: PreparationDepth::Specs, ..inputs.context() };
     let mut specs = prepare(&mut inputs.sources.clone(), context).specs;
     specs.services.retain(|key, spec| {
-        // Whether its ports are still taken depends on how and when its stack is deployed.
+        // Drop the published ports. Whether they are still taken depends on how and when the old stack is deployed.
         spec.endpoint_spec = None;
         !spec.task_template.container_spec.mounts.is_empty() && !kept.contains(key)
     });
+    // Only the services are kept, so the state needs no name.
     running("", &specs).services.into_inner().into_values().map(Shared::into_inner).collect()
 }

@@ -83,6 +83,7 @@ impl RepositoryChange {
         self.add_untracked_files(report, &mut difference);
         self.drop_broken_commands(&mut difference);
         self.finish_ages(report);
+        // List copies of a finding only once, and apply the baselines, which are files of accepted findings.
         report.settle(&today.baselines);
         debug_log::ages(report);
         difference
@@ -299,8 +300,10 @@ impl ChangeBase {
         })
     }
 
-    /// Returns the stacks of the base whose services cannot be compared through the `earlier` report and today's
-    /// `report`: those that one of the two lacks, and those that are not chosen.
+    /// Returns the stacks of the base for which the reports cannot show whether the change removes a service.
+    ///
+    /// These are the stacks that still exist but are missing from the `earlier` report or from today's `report`, and
+    /// `self.stacks.others`, which were not selected for checking.
     fn stacks_lacking_report(
         &self,
         earlier: &RepositoryReport,

@@ -135,7 +135,8 @@ impl EarlierProject {
         Self::of(root, Arc::new(revision), settings, later)
     }
 
-    /// Like [`Self::open`], for a revision that is open.
+    /// Finds the stacks of the repository at `root` in a `revision` that is already open. `settings` replaces the
+    /// nearest settings file. The corrections in the settings of a `later` project apply to the revision too.
     pub(super) fn of(
         root: &Path,
         revision: Arc<Revision>,
@@ -144,6 +145,7 @@ impl EarlierProject {
     ) -> Result<Self, InputError> {
         let mut files =
             revision.files_with_submodules().map_err(|it| InputError::Git(it.to_string()))?;
+        // Apply today's `.ignore` files here too. Otherwise, a script that they hide would look deleted.
         remove_hidden(root, &mut files);
         let tree = Tree::new(root.to_owned(), files, &*revision);
         let project = Project::open_before(&tree, SettingsCache::new(settings), later)?;

@@ -102,19 +102,25 @@ impl<'a> ExistingOutage<'a> {
         }
     }
 
-    /// Whether a finding only says that one of these services does not run, or why. For a crashing service that the
-    /// deploy scales to zero, this covers the findings about its clients, which could not reach it before either.
+    /// Whether a finding only describes an outage that exists before the deploy, so that the change is not to blame.
+    ///
+    /// `self.keys` has the services that are already down and that the deploy leaves alone. `self.stopped` has the
+    /// crashing ones that it scales to zero.
     pub(crate) fn explains(&self, finding: &Finding) -> bool {
+        // The deploy is to blame if it prolongs the outage.
         if self.is_made_worse_by(finding) {
             return false;
         }
 
         let group = rules::lookup(finding.rule).map(|it| it.group);
+        // An outage excuses a finding which says that tasks do not run, or why. It never excuses a rejected deploy.
         let is_about_tasks = match finding.stage.stops {
             FailureScope::Deploy => false,
             FailureScope::Tasks => true,
             FailureScope::Nothing => matches!(group, Some(Group::Rollout | Group::Placement)),
         };
+        // Scaling to zero cuts off a service's clients, but they could not reach a crashing service either.
+        // `can_be_planned` selects such effects, which a change can have on purpose.
         let is_about_clients =
             finding.can_be_planned() && matches!(group, Some(Group::Network | Group::References));
 

@@ -9,14 +9,15 @@ use swarm_plan_lint::rules::framework::change::ChangeFacts;
 
 use crate::change::old_state::OldState;
 
-/// Returns the keys of the services that a deploy creates, except those that may run already under another name or in
-/// another stack.
+/// Returns the keys of the services that a deploy creates for the first time, so that advice need not protect their
+/// data. Leaves out those that may run already under another name or in another stack.
 ///
 /// For example, if a change removes `db` and adds `database`, both with the image `postgres`, then `database` is not
 /// new: it probably continues `db`, and needs its data.
 pub fn new_services<'a>(diff: &'a Diff, old: &OldState, facts: &ChangeFacts) -> BTreeSet<&'a str> {
-    // If Docker rejects the old files, all services count as new, although an older version may run.
+    // If Docker rejects the old files, the diff can show a service as created although an older version of it runs.
     let is_past_unknown = old.stack().is_some_and(|it| it.is_refused || it.is_guessed());
+    // The services of a renamed stack are all created, but they continue those under the old name.
     let is_stack_renamed = facts.abandoned_stack.is_some()
         || facts
             .deploy

@@ -13,6 +13,7 @@ impl RepositoryChange {
     /// A file that might be deployed is still reported as unchecked in two cases: if the change touches no stack, so
     /// that there is nothing else to report, and if a command deploys unknown files, which might include this one.
     pub(super) fn set_aside_local_files(&mut self, request: &ChangeRequest, project: &Project) {
+        // There is no directory if the user asks only about specific stacks.
         let Some(directory) = &request.directory else { return };
         let touches_stack = self.relations.iter().any(|it| *it >= ChangeProximity::Touched);
         let has_unfollowed_deploy = !project.given_up.is_empty();
@@ -25,6 +26,7 @@ impl RepositoryChange {
             let looks_like_stack = file.weight == GapWeight::Stack || file.has_swarm_keys;
             has_services_without_deploy && !looks_like_stack
         };
+        // The skipped files are those that the search for stacks has seen, but has not taken for one.
         for file in project.skipped().filter(|it| project.path(&it.path).starts_with(directory)) {
             let path = relativize_path(project.path(&file.path));
             let name = path.display().to_string();
@@ -32,7 +34,8 @@ impl RepositoryChange {
             let is_local = if is_listed_as_unchecked {
                 may_clear_unchecked && seems_local(&file)
             } else if self.edits(&path) {
-                // Samples, and files that are named for development, are not worth a line.
+                // List it only if it was skipped for its content. A sample or a file that is named for development
+                // obviously isn't deployed, and needs no mention.
                 let lacks_swarm_features = file.reason == Reason::NoSign;
                 file.is_local_twin || (lacks_swarm_features && seems_local(&file))
             } else {

@@ -51,6 +51,7 @@ impl RepositoryChange {
         today: &StacksToCheck,
         project: &mut Project,
     ) -> Vec<LooseFinding> {
+        // If the script writes the missing file first, the command can still work.
         let broken = self.broken.iter().filter(|it| !it.is_generated);
         let mut drafts: Vec<_> = broken.map(Draft::of_broken_command).collect();
         // There is no directory if the user asks only about specific stacks.
@@ -60,6 +61,7 @@ impl RepositoryChange {
             drafts.extend(self.lost_requirements(today));
         }
 
+        // The settings or an ignore comment can still silence a finding.
         drafts.into_iter().filter_map(|it| it.into_finding(request, project)).collect()
     }
 

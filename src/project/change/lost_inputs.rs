@@ -47,7 +47,8 @@ pub(super) fn untracked_files(
         checkout.is_in_git(file) || links_to_tracked_file()
     });
 
-    // A stack without a tracked file is part of the commit only if it was found in Git's tree instead of on the disk.
+    // A stack on the disk without any tracked file is a local draft, so nothing was forgotten. One that was found in
+    // Git's tree belongs to the commit in any case.
     let is_part_of_commit = !tracked.is_empty() || checkout.tree_of(root).is_some();
     if !is_part_of_commit {
         return Vec::new();
@@ -369,6 +370,7 @@ fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bo
 ///
 /// For example, the script stops loading a `.env` that is not in Git. That file might have set any variable.
 pub(super) fn unknown_env_files(old: ReportedVersion, new: ReportedVersion) -> Vec<UnknownEnvFile> {
+    // Without a script on both sides, we can't tell whether the deploy loads other files or we only know less about it.
     let both_have_scripts = old.deploy.script().is_some() && new.deploy.script().is_some();
     if new.report.variables.is_empty() || !both_have_scripts {
         return Vec::new();
@@ -430,20 +432,27 @@ fn fails_without(file: &Path, deploy: &StackDeploy, base: &dyn Files, checkout: 
         && is_required(&file.to_string_lossy().replace('\\', "/"), script, root, base, checkout)
 }
 
-/// Returns the variables that had a value, and that nothing sets today.
+/// Returns the variables of a stack that its `old` deploy set and its `new` one doesn't, as when a commit removes
+/// `export TAG=1` from the script while the stack still uses `${TAG}`.
 fn lost_variables(old: ReportedVersion, new: ReportedVersion) -> Vec<LostInput> {
     let method = &new.deploy.source.method;
+    // The deploy may get variables from a source that we can't read, such as an `.env` outside Git. Only its env files
+    // and loading steps are considered here.
+    let has_unnamed_variables = false;
     let loads_unread_file = method.absent_env_files().next().is_some()
-        || method.loaded_env_files.sequence.has_unknown_source(false);
+        || method.loaded_env_files.sequence.has_unknown_source(has_unnamed_variables);
 
     let mut lost = Vec::new();
     for (name, is_set) in &new.report.variables {
-        // A variable that the old script only read has probably come from that file, and still does.
+        // A variable also counts as set if the old script only read it, as in `docker run --env URL="$URL"`. It has
+        // then probably come from that source, and still does.
         if loads_unread_file && old.deploy.source.method.read_variables.contains(name) {
             continue;
         }
         let was_set = old.report.variables.get(name) == Some(&true);
-        if was_set && !is_set && !new.deploy.source.deploy_time_variables.names.contains(name) {
+        // The deploy can also set it to a value that we don't know, as with `export TAG=$(cat VERSION)`.
+        let is_set_at_deploy_time = new.deploy.source.deploy_time_variables.names.contains(name);
+        if was_set && !is_set && !is_set_at_deploy_time {
             lost.push(LostInput::Variable(name.clone()));
         }
     }

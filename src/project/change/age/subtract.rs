@@ -47,8 +47,11 @@ impl EarlierFindings {
 }
 
 impl ChangeBase {
-    /// Checks the stacks of the base, so that today's `report` can be compared with them. To save time, an unedited stack
-    /// runs only the rules that found something today. Also returns the indexes of the stacks on which all rules ran.
+    /// Checks the stacks of the base commit, to learn which findings of today's `report` they already had. `relations`
+    /// says how the change affects each of today's stacks.
+    ///
+    /// To save time, an unedited stack runs only the rules that found something today. Returns the base's report, and
+    /// the indexes of the stacks on which all rules ran.
     pub(in crate::change) fn check(
         &mut self,
         today: &StacksToCheck,

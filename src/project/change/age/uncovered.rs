@@ -20,12 +20,15 @@ impl RepositoryChange {
         report: &mut RepositoryReport,
     ) {
         for stack in &mut report.stacks {
+            // A stack that the change adds has no earlier version to repair.
             let Predecessor::SameStack(index) = self.bases[0].predecessors[stack.index] else {
                 continue;
             };
             let Some(old) = earlier.stack(index).filter(|it| it.is_malformed) else {
                 continue;
             };
+            // Only an edit of the stack can have repaired it. The search of its history is needless without a new
+            // finding.
             let is_edited = self.relations[stack.index] == ChangeProximity::Touched;
             if is_edited && stack.findings.iter().any(Finding::is_new) {
                 self.mark_uncovered_findings(stack, old, today);

@@ -227,8 +227,10 @@ impl AssumedBase {
     }
 }
 
-/// Returns the specs of the version before a base that Docker rejects, if the change returns to exactly those, and only
-/// seems to leave something behind. What the base would have added was never deployed.
+/// Returns the specs that probably still run, if the change exactly reverts a base commit that Docker rejects.
+///
+/// For example, the base adds a service that Docker rejects, and the change removes that service again. It then seems
+/// to be left running, but it was never deployed.
 fn specs_before_rejected_base(
     new: &DeployInputs,
     old: &OldState,
@@ -236,13 +238,16 @@ fn specs_before_rejected_base(
     findings: &[Finding],
 ) -> Option<Specs> {
     let is_repair = old.impact().is_some_and(|it| fixes_rejection(&it.facts.deploy));
-    if !is_repair
-        || !findings.iter().any(Finding::is_consequence)
-        || findings.iter().any(would_fail)
-    {
+    // Without a finding about the update, there is nothing to correct.
+    if !is_repair || !findings.iter().any(Finding::is_consequence) {
+        return None;
+    }
+    // A finding that fails the change must not vanish. The caller decides whether it becomes a warning.
+    if findings.iter().any(would_fail) {
         return None;
     }
 
+    // Only the specs of the earlier versions are compared, so no rule has to run on them.
     let filter = FailureFilter {
         rules: BTreeSet::new(),
         least: Severity::Error,

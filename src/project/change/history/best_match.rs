@@ -73,20 +73,24 @@ impl BestMatch {
         }
     }
 
-    /// Ends the search, which has `found` this.
+    /// Ends the search for the commit that a service runs, and sums up what the history says about its image and its
+    /// other fields. `found` is the commit that matches, or the reason why there is none.
     ///
     /// The history only says that a field or the image was never committed if all of it was searched. Finding a value
     /// is proof in any clone, but not finding it means nothing in a shallow one.
     pub(super) fn into_history(self, found: RunningCommit) -> ServiceHistory {
         let differing_fields = self.closest.map(|(_, fields)| fields);
+        // The closest commits account for all fields besides the image.
         let found_fields = differing_fields.as_ref().is_some_and(BTreeSet::is_empty);
         let found_image = self.with_image.is_some();
 
         let is_unmatched = matches!(found, RunningCommit::NoCommit | RunningCommit::Unknown(_));
         let commit = match self.with_image {
-            // After an undo, the image comes from one commit and the settings from another.
+            // No single commit matches, but one has the image and another has the other fields, as after an undo that
+            // only restores an old image.
             Some(of_image) if is_unmatched && found_fields && !self.has_exact => of_image,
-            // A commit only matches if a variable has supplied more than a plain value.
+            // A commit's specs match, but the search passed it over, because other values of its variables do not
+            // explain the last update. A variable might have supplied more than one value, which Git cannot show.
             _ if found == RunningCommit::NoCommit && self.has_exact => {
                 RunningCommit::Unknown(HistoryGap::OutsideGit)
             }
@@ -95,6 +99,7 @@ impl BestMatch {
 
         let is_search_complete =
             !matches!(commit, RunningCommit::Unknown(_)) && differing_fields.is_some();
+        // A commit with `app:${TAG}` might have had any image, so it keeps the question open.
         let is_image_decided = found_image || (is_search_complete && !self.has_unknown_image);
         ServiceHistory {
             commit,

@@ -105,8 +105,11 @@ pub(super) fn comparable(deploy: StackDeploy, later: &DeployInputs) -> StackDepl
     StackDeploy { options: RunOptions { levels, ..old.options }, ..old }
 }
 
-/// Returns the absolute paths of the files from which discovery learns how a stack is deployed and checked.
+/// Returns the absolute paths of the files that say how a stack is deployed and checked: its scripts, the files that
+/// they read or source, and our settings. If a commit differs in one of them, the slow search for stacks and deploy
+/// commands has to run on that commit.
 pub(super) fn deploy_files(deploy: &StackDeploy) -> BTreeSet<PathBuf> {
+    // A *run* is one way to start the deploy, such as `deploy.sh` or `Makefile release`.
     let of_runs = deploy
         .source
         .routes
@@ -114,11 +117,12 @@ pub(super) fn deploy_files(deploy: &StackDeploy) -> BTreeSet<PathBuf> {
         .flat_map(|it| deploy.source.overview.script_reads.of_run(&it.run));
     let of_scripts =
         of_runs.chain(deploy.script()).chain(deploy.source.method.values_file.as_deref());
-    let others =
+    let env_and_settings_files =
         deploy.source.sourced_env_files.iter().cloned().chain(deploy.configuration_files());
 
     let mut files: BTreeSet<_> = of_scripts.map(|it| deploy.source.root.join(it)).collect();
-    files.extend(others.map(|it| full_path(&it)));
+    files.extend(env_and_settings_files.map(|it| full_path(&it)));
+    // A script can read the stack files too, but an edit of those alone should not start that search.
     for stack_file in &deploy.source.files {
         files.remove(&full_path(stack_file));
     }

@@ -74,7 +74,8 @@ pub(super) enum ImageMatch {
     Unknown,
 }
 
-/// Compares the services and configs of the swarm with a committed version. Returns nothing if Docker rejects that.
+/// Compares the running services and configs with one committed `version` of their stack, to see whether they were
+/// deployed from it. The result is keyed by their names, and is empty if Docker rejects that version.
 pub(super) fn compare(version: LoadedStack, swarm: &Cluster) -> Comparisons {
     let LoadedStack { inputs, mut sources, stack } = version;
     let stack = Mutex::new(Some(stack));
@@ -86,6 +87,7 @@ pub(super) fn compare(version: LoadedStack, swarm: &Cluster) -> Comparisons {
     let prepared = prepare(&mut sources, context);
     let Some(diff) = prepared.diff() else { return Comparisons::new() };
 
+    // An object that a deploy of this version would create or delete exists on only one side, so it can't be compared.
     let existing = diff.changes().filter(|it| {
         matches!(it.object, Object::Service | Object::Config)
             && !matches!(it.outcome, Outcome::Create | Outcome::Delete)

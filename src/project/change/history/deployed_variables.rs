@@ -5,18 +5,23 @@ use swarm_plan_core::cluster::name_variables::{self, NameVariable};
 use crate::change::history::versions::StackVersions;
 use crate::deploy::StackDeploy;
 
-/// Whether every commit has a `variable` in such a name, back to one that is older than the last update of each of the
-/// running `services` that use it.
+/// Whether an image or a host name already had this `variable`, as `app:${TAG}` has `TAG`, when the running `services`
+/// that use it were last deployed. Every commit must have it, back to one from before their last updates.
+///
+/// A report may then show the variable's value. Without this test, a pull request could have any private value
+/// printed by making it a tag.
 pub(super) fn has_deployed(
     deploy: &StackDeploy,
     variable: &NameVariable,
     services: &[String],
 ) -> bool {
+    // If no running service uses the variable, no deploy has had it.
     if services.is_empty() {
         return false;
     }
     let Some(versions) = StackVersions::of(deploy) else { return false };
     let updates = &deploy.swarm.inventory.reported.updated_at;
+    // The ancestors come newest first, and have to reach back to the service that was updated first.
     let deployed_at = services.iter().filter_map(|it| updates.get(it)).min();
 
     let mut has_version = false;

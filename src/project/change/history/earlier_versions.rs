@@ -12,8 +12,10 @@ use crate::change::history::comparison::ComparedSwarm;
 use crate::change::history::versions::{CommittedVersion, StackVersions};
 use crate::repository::disk::history::CommitRange;
 
-/// Returns the versions of the service with this `name` before each recent commit up to the `running` one, newest first.
-/// `now` is when the `swarm` was read.
+/// Returns the earlier versions of the service with this `name` to which a revert can return, newest first. There is
+/// one for each recent commit up to the `running` one: the version just before that commit.
+///
+/// `now` is when the `swarm` was read. Returns `None` if the running commit is not recent, or if Git fails.
 pub(super) fn before_recent_commits(
     name: &str,
     running: &CommitLabel,
@@ -29,16 +31,20 @@ pub(super) fn before_recent_commits(
     let commits = versions.commits_in(CommitRange::MainLineOf(&running.id))?;
     let recent_count = commits.iter().take_while(|it| is_recent(it)).count();
     let spec_in = |version: &CommittedVersion| version.compare(swarm).get(name)?.spec.clone();
-    // The version before the oldest recent commit is the last to return to. One more shows whether that was taken back.
+    // Two more commits are needed. The first has the oldest version to return to. The second shows whether a recent
+    // commit has only reverted a setting of that version.
     let needed = commits.iter().take(recent_count + 2);
     let specs: Vec<_> = needed.map_while(|it| spec_in(&*versions.at(&it.id)?)).collect();
+    // `HEAD` only stands for the files that are being deployed if they have no uncommitted edits.
     let of_head = versions.of_head().filter(|_| !versions.has_uncommitted_edits());
     let of_head = of_head.and_then(|it| spec_in(&it));
 
+    // `specs[0]` is the running version, and `specs[1]` is the one before it.
     let earlier = specs.iter().enumerate().skip(1).take(recent_count).map(|(index, spec)| {
         let (newer, older) = (&specs[..index], &specs[index + 1..]);
         EarlierVersion {
             spec: spec.clone(),
+            // The settings that have changed since this version, except where a commit only restored an older value.
             updated: &changed_paths(spec, &specs[0]) - &taken_back(spec, older, newer),
             updated_by_commit: specs[..=index]
                 .array_windows()

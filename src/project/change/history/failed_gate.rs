@@ -68,16 +68,20 @@ impl StackImpact {
     }
 }
 
-/// Returns a warning for each unresolved failure. The team might have deployed its commit manually, so it is no error.
+/// Returns a warning for each problem of an earlier commit that failed CI and is still in the files, because the next
+/// deploy would apply it. The team might have deployed that commit manually, so it is no error.
 fn repeated_warnings(timeline: &mut VersionTimeline) -> Vec<Finding> {
     let mut warnings = Vec::new();
     for (failure, origin) in unresolved_failures(timeline) {
         let commit = &timeline.commit_replacing(origin.first_with.older()).commit;
         let condition = format!("commit {commit:.8} fails this check; if it is not deployed yet");
 
+        // Judge today's files on top of the last version without the failure, so that the warning points into them.
         let findings = timeline.reportable_transition(origin.last_without).failures;
         for (_, finding) in findings.iter().filter(|(key, _)| *key == failure) {
             let mut warning = conditional_warning(finding, &condition);
+            // If a change can have this effect on purpose, `conditional_warning` takes care of offering an ignore
+            // comment.
             if finding.can_be_planned() {
                 warning.help("revert that change, unless it is already deployed");
             } else {

@@ -24,7 +24,8 @@ pub(super) struct HeadCommit {
 }
 
 impl HeadCommit {
-    /// Returns `HEAD` of the repository at the absolute path `root`.
+    /// Returns `HEAD` of the repository at the absolute path `root`. All callers in the process share one value, whose
+    /// fields start empty and are filled from Git on first use.
     pub(super) fn of(root: &Path) -> Arc<Self> {
         static KNOWN: Mutex<BTreeMap<PathBuf, Arc<HeadCommit>>> = Mutex::new(BTreeMap::new());
 

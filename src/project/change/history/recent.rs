@@ -248,15 +248,17 @@ impl RecentVersions {
         self.last_read.deploy = self.last_read.deploy.clone().with_files(files);
     }
 
-    /// Reads the stack as the commit `id` deploys it. Its inputs join those whose commits are listed, since an older
-    /// version can read a file that is no longer used.
+    /// Reads the stack as the commit `id` deploys it, as the next step of a walk back through the history.
     fn read(&mut self, id: &str) -> Option<LoadedStack> {
         let commit = self.repository.open(id)?;
+        // The newer commit that was read last may have renamed a stack file.
         if commit.missing_stack_files(&self.last_read.deploy) > 0 {
             self.follow_renames();
         }
         let version = self.repository.read(&commit, &self.last_read)?;
 
+        // The walk only visits commits that touch a known input, and this version can read a file that newer ones
+        // don't.
         for file in input_files(&version) {
             self.add_input(file);
         }

@@ -36,7 +36,8 @@ type Candidate = (RunningCommit, Arc<CommittedVersion>);
 /// Looks for the commits whose deploys gave these `services` or configs their state in `swarm`. `deploy` must have read
 /// that swarm, which says when each service was updated.
 ///
-/// If the swarm might have another environment of the stack, what that one explains is no change by hand.
+/// The swarm might run another environment of the stack. Compared with `staging`, the values of `prod` would look like
+/// manual changes, so a value does not count as one if any of those environments explains it.
 pub fn find(
     deploy: &StackDeploy,
     variables: &Environment,
@@ -45,6 +46,7 @@ pub fn find(
 ) -> ServiceHistories {
     let mut histories = find_in_environment(deploy, variables, swarm, services);
     for other in deploy.other_environments() {
+        // Each search is slow, so stop once no value is left to explain.
         if !histories.values().any(ServiceHistory::may_be_changed_by_hand) {
             break;
         }
@@ -55,19 +57,22 @@ pub fn find(
     histories
 }
 
+/// Looks for the commits that these `services` run in `swarm`, assuming that they were deployed as `deploy` describes.
+/// The environment's `variables` show whether this is a CI job.
 fn find_in_environment(
     deploy: &StackDeploy,
     variables: &Environment,
     swarm: &Cluster,
     services: &[AskedService],
 ) -> ServiceHistories {
-    // Most deploys only release new images, from the newest commit.
+    // Most deploys only release new images. The running commit then only matters if `HEAD` lacks it, so the slow search
+    // is skipped if the clone has no such commit.
     let is_newest = || HeadCommit::of_deploy(deploy).is_some_and(|it| it.contains_all_commits());
     if services.iter().all(|it| it.is_plain_release) && is_newest() {
         return ServiceHistories::new();
     }
     let Some(versions) = StackVersions::of(deploy) else {
-        return by_dates_alone(deploy, variables, services);
+        return histories_without_commits(deploy, variables, services);
     };
 
     let stack = deploy.stack_name();
@@ -82,25 +87,29 @@ fn find_in_environment(
     services.iter().map(|it| (it.name.to_owned(), search.history_of(it))).collect()
 }
 
-/// Answers for a stack whose files have no history.
-fn by_dates_alone(
+/// Returns what is known about the `services` of a stack whose files have no history in Git. Their commits stay
+/// unknown, but the dates can still show that the deploy would undo a newer update.
+fn histories_without_commits(
     deploy: &StackDeploy,
     variables: &Environment,
     services: &[AskedService],
 ) -> ServiceHistories {
     let head = HeadCommit::of_deploy(deploy);
-    // Someone who edits files without Git has the newest ones. A job can be that of any commit.
+    // Someone who edits files without Git has the newest ones, but a CI job can be a rerun for an old commit.
     let is_job = ["CI", "GITHUB_WORKSPACE"].iter().any(|it| variables.contains_key(*it));
-    // A job that runs in a repository has written any files outside it.
+    // A job's files are up to date too if it runs in a repository and generates them outside it, or if they were
+    // exported from the running stack.
     let runs_in_repository =
         || absolute(".".as_ref()).is_ok_and(|it| is_repository(&root_of(&it, &Disk), &Disk));
     let is_job_without_repository =
         is_job && head.is_none() && deploy.source.exported.is_none() && !runs_in_repository();
     let reason = head.as_ref().map_or(HistoryGap::OutsideGit, |it| it.why_no_versions());
     let histories = services.iter().map(|service| {
-        let is_newer_by_date = !service.restored.is_empty()
+        // Outdated files would return settings to their values before the service's last update.
+        let undoes_last_update = !service.restored.is_empty();
+        let is_newer_by_date = undoes_last_update
             && UpdateDates::of(service.name, deploy, head.as_deref()).follows_head();
-        let reason = if is_job_without_repository && !service.restored.is_empty() {
+        let reason = if is_job_without_repository && undoes_last_update {
             HistoryGap::JobWithoutRepository
         } else {
             reason.clone()
@@ -122,6 +131,8 @@ struct StackSearch<'a> {
 }
 
 impl StackSearch<'_> {
+    /// Finds the commit that one `service` runs: by the tags of the stack's images, or else by comparing specs. Also
+    /// collects what tells a deliberate revert from a job for an outdated commit.
     fn history_of(&self, service: &AskedService) -> ServiceHistory {
         let name = service.name;
         let dates = UpdateDates::of(name, self.deploy, Some(&self.versions.head));
@@ -129,14 +140,17 @@ impl StackSearch<'_> {
         let mut best = BestMatch::default();
         let found =
             self.by_tag(name, dates, &mut best).or_else(|| self.by_specs(name, dates, &mut best));
+        // Even if no commit matches, the checkout is outdated if the deploy undoes an update that is later than `HEAD`.
+        // That does not hold if the user's uncommitted edits are what undoes it.
+        let undoes_last_update = !service.restored.is_empty();
         let is_newer_by_date = found.is_none()
-            && !service.restored.is_empty()
+            && undoes_last_update
             && dates.follows_head()
             && !self.is_restored_by_edit(name, &service.restored);
         let found = found.unwrap_or_else(|| self.without_match(name, &best));
         let mut history = ServiceHistory { is_newer_by_date, ..best.into_history(found) };
 
-        // Equal specs say nothing about the code in an image.
+        // Even if the specs match an ancestor, the image can have code from an unmerged branch, such as a hotfix.
         if matches!(history.commit, RunningCommit::Ancestor(_)) {
             let is_own =
                 |it: &&TaggedCommit| self.service(name).is_some_and(|own| it.is_tag_of(own));
@@ -144,6 +158,7 @@ impl StackSearch<'_> {
             history.unmerged_commit =
                 own.find_map(|it| it.if_unmerged(self.versions.root())).cloned();
         }
+        // To recognize a revert of recent commits, the rules need the versions before them.
         if service.may_revert_commit
             && let RunningCommit::Ancestor(commit) = &history.commit
             && let Some(now) = self.deploy.swarm.inventory.reported.read_at
@@ -154,7 +169,8 @@ impl StackSearch<'_> {
         history
     }
 
-    /// Returns the commit that an image of the stack is named after, if it explains the service. Its own image comes first.
+    /// Finds the commit that the service `name` runs among those whose hash is an image tag, as in `app:1a2b3c4`. The
+    /// commit's spec must match the running one. Each comparison is recorded in `best`.
     fn by_tag(
         &self,
         name: &str,
@@ -163,14 +179,15 @@ impl StackSearch<'_> {
     ) -> Option<RunningCommit> {
         let is_own =
             |tagged: &&TaggedCommit| self.service(name).is_some_and(|it| tagged.is_tag_of(it));
-        let (own, others): (Vec<_>, Vec<_>) = self.tagged.iter().partition(is_own);
-        let mut all = own.into_iter().chain(others);
+        // Try the service's own tag first. A service with an image such as `redis:7` relies on the tags of the others.
+        let (own, of_other_services): (Vec<_>, Vec<_>) = self.tagged.iter().partition(is_own);
+        let mut all = own.into_iter().chain(of_other_services);
         let tagged = all.find(|it| self.compare(name, &it.commit, &it.version, best))?;
 
         let better = match &tagged.commit {
-            // An image that is built only if the code changes keeps its tag through later commits.
+            // An image that is built only if the code changes keeps its tag, so a later commit can be what runs.
             RunningCommit::Ancestor(_) => self.descendant_instead_of_head(name, dates),
-            // After a squash merge, the branch of the running commit seems to be unmerged.
+            // After a squash merge, the tagged commit seems to be unmerged, although an ancestor has the same specs.
             RunningCommit::OtherBranch(_) => {
                 self.ancestor_like(tagged).map(RunningCommit::Ancestor)
             }
@@ -220,7 +237,10 @@ impl StackSearch<'_> {
         Some(commit)
     }
 
-    /// Returns the commits that a service can run, the likeliest first. Git is asked for each group on first use.
+    /// Returns the commits that a service can run, the likeliest first. `dates` says when it was last updated.
+    ///
+    /// The order is: `HEAD`, its descendants from before that update, its ancestors, the descendants whose dates can't
+    /// be trusted, and the commits of other branches. Git is asked for each group on first use.
     fn candidates(&self, dates: UpdateDates) -> impl Iterator<Item = Candidate> {
         let versions = self.versions;
         let ancestors =
@@ -228,10 +248,11 @@ impl StackSearch<'_> {
         let open = |relation: fn(CommitLabel) -> RunningCommit| {
             move |it: &CommitLabel| Some((relation(it.clone()), versions.at(&it.id)?))
         };
-        // The oldest match is the commit that has brought what runs.
+        // Descendants are tried oldest first, because the oldest match is the commit that introduced what runs.
         let descendants =
             || once_with(|| versions.descendants()).flatten().flat_map(|it| it.iter().rev());
 
+        let of_head = ancestors().take(1);
         let before_update = descendants().filter(move |it| dates.follows(it));
         // If Git cannot list the descendants, one of them may be a better match than any ancestor.
         let earlier = ancestors().skip(1).take_while(|_| versions.descendants().is_some());
@@ -239,9 +260,10 @@ impl StackSearch<'_> {
         // update, the dates rule no descendant out.
         let redated = descendants().filter(move |it| !dates.follows(it) && !dates.follows_head());
         let unmerged = once_with(|| versions.other_branches()).flatten().flatten();
+        // The update cannot have deployed a commit that was made after it.
         let unmerged = unmerged.filter(move |it| !dates.precedes(it)).take(MAX_REVISIONS);
 
-        (ancestors().take(1))
+        of_head
             .chain(before_update.filter_map(open(RunningCommit::Descendant)))
             .chain(earlier)
             .chain(redated.filter_map(open(RunningCommit::Descendant)))
@@ -259,13 +281,17 @@ impl StackSearch<'_> {
         }
     }
 
-    /// Whether the commit that was last deployed is among those that were searched, so that older ones don't matter.
+    /// Whether a search that stopped at its limit has gone back as far as the last deploy of the service `name`, so
+    /// that older commits don't matter. `best` has the closest matches so far. Any one of three signs is enough.
     fn has_reached_last_deploy(&self, name: &str, best: &BestMatch) -> bool {
+        // The image's tag is the hash of a commit, as in `app:1a2b3c4`, which names the last deploy.
         let is_tagged = |service| self.tagged.iter().any(|it| it.is_tag_of(service));
+        // The oldest commit that was read lacks the service, or is less like it than a newer one.
         let has_passed_closest = || {
             let oldest = self.versions.ancestors().last().map(|(_, it)| it.compare(&self.swarm));
             oldest.is_some_and(|all| all.get(name).is_none_or(|it| best.is_closer_than(it)))
         };
+        // A commit matches the service as it was before its last update, so only that update is unexplained.
         let explains_previous_spec = || {
             let earlier = self.swarm_before_updates();
             let is_exact = |(_, version): (_, Arc<CommittedVersion>)| {

@@ -11,12 +11,17 @@ use crate::change::history::versions::{CommittedVersion, StackVersions};
 use crate::deploy::StackDeploy;
 use crate::repository::disk::history::EditedLines;
 
-/// Adds the commits of a `deploy` that the running `texts` can have come from, and makes their text public.
+/// Matches the `texts` of running services, such as their commands, with the commits of a `deploy`, to learn which
+/// parts a report may show.
+///
+/// Text that a commit has is made public in `private`, because readers can find it in Git. Text in the place of a
+/// commit's `${TOKEN}` is recorded as a secret in `texts`.
 pub(super) fn add_commits(
     deploy: &StackDeploy,
     texts: &mut RunningTexts,
     private: &mut PrivateText,
 ) {
+    // The history is not needed if no text has to be matched, and a report can show none.
     if !texts.lacks_commit(private) && !texts.has_visible_text() {
         return;
     }
@@ -29,14 +34,16 @@ pub(super) fn add_commits(
         add_version(&version, texts, private);
     }
 
-    // A version with `${PREFIX}` matches any text, but an earlier one can have had `/callbacks` or `${HOOK_TOKEN}` there.
+    // The first match is not enough for text that a report can show. A version with `${PREFIX}` matches any text, but
+    // another can have had the public `/callbacks` or the secret `${HOOK_TOKEN}` there. So also read the versions
+    // before the edits that remove such text or such a variable, and the commits after `HEAD`.
     if texts.has_visible_text() {
-        let unproved = texts.private_pieces(private);
-        let is_telling = |edit: &EditedLines| {
+        let still_private = texts.private_pieces(private);
+        let removes_evidence = |edit: &EditedLines| {
             let removes = |piece: &String| edit.removed.iter().any(|line| line.contains(piece));
-            unproved.iter().any(removes) || renames_secret(edit)
+            still_private.iter().any(removes) || renames_secret(edit)
         };
-        for version in versions.before_edits(is_telling).chain(versions.later()) {
+        for version in versions.before_edits(removes_evidence).chain(versions.later()) {
             add_version(&version, texts, private);
         }
     }

@@ -205,9 +205,12 @@ impl Iterator for StackCommits {
 
             let step = self.listed.pop_front()?;
             self.next = Some(step.parent.clone());
+            // The file of a removed stack is not among the inputs, which come from newer versions.
             if self.edits(&step, &self.inputs) || self.removes_stack_file(&step) {
                 return Some(Candidate::ToCompare(step));
             }
+            // `unfollowed` has the files of deploy commands for which no stack was found, so there is nothing to
+            // compare.
             if self.edits(&step, &self.unfollowed) {
                 return Some(Candidate::Unchecked);
             }

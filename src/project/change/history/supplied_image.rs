@@ -12,8 +12,11 @@ use swarm_plan_lint::behavior::running_commit::HistoryGap;
 use crate::change::history::versions::{CommittedVersion, StackVersions};
 use crate::deploy::StackDeploy;
 
-/// Returns whether a commit of a `deploy` gives the service with this `key` the `running` image even if none of the
-/// `variables` comes from outside Git.
+/// Decides whether the `running` image of the service with this `key` can have come from a commit, or only from one of
+/// the `variables`, which a job would have supplied.
+///
+/// For example, with `image: app:${TAG:-1}`, a running `app:1` can have come from the commit. A running `app:7` came
+/// from `TAG` if no commit has that image.
 pub(super) fn source_of(
     deploy: &StackDeploy,
     key: &str,
@@ -24,9 +27,11 @@ pub(super) fn source_of(
     let gives_image = |stack: &Stack| {
         let image = text(stack.service(key).and_then(|it| it.image.as_ref()));
         let unknown = &stack.unknown_values.names;
+        // An image that depends on one of the `variables` proves nothing. Other unknown ones can have had any value.
         let needs_variable = unknown.names_in(image).any(|it| variables.contains(it));
         !needs_variable && (is_same_image(image, running) || unknown.may_equal(image, running))
     };
+    // Leave the `variables` unset, so that their defaults apply. `without` returns `None` if that changes nothing.
     let has_image = |version: &CommittedVersion| match without(variables, version) {
         Some(stack) => gives_image(&stack),
         None => gives_image(&version.loaded.stack),
@@ -37,7 +42,8 @@ pub(super) fn source_of(
 
     match versions.why_incomplete() {
         None => ImageSource::Variable,
-        // A default, a literal or an env file in an older commit would have the tag.
+        // The search stopped at its limit, but an older commit could only give the image if its files contained the
+        // tag.
         Some(HistoryGap::SearchCut(_)) if versions.never_had(tag_of(running)) => {
             ImageSource::Variable
         }

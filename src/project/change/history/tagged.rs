@@ -28,7 +28,8 @@ pub(super) struct TaggedCommit {
 }
 
 impl TaggedCommit {
-    /// Returns the commits that the images of these `services` are named after.
+    /// Returns the commits whose hashes are in the image tags of these `services`, as in `app:sha-1a2b3c4`, each with
+    /// its relation to `HEAD`.
     pub(super) fn all<'a>(
         services: impl Iterator<Item = &'a RunningService>,
         versions: &StackVersions,
@@ -38,12 +39,12 @@ impl TaggedCommit {
             return Vec::new();
         }
 
-        // If Git fails here, the search by the specs reports that.
+        // A failure of Git is ignored here. The caller goes on to compare specs with the history, which reports it.
         let commits = commits_with_prefixes(versions.root(), &prefixes).into_iter().flatten();
         let tagged = commits.filter_map(|(label, hash)| {
             let version = versions.at(&label.id)?;
             let head = versions.head.hash()?;
-            // A shallow clone may not connect the two.
+            // In a shallow clone, the commit and `HEAD` may have no common ancestor.
             let merge_base = shared_commits(versions.root(), &[&hash, head])?.into_iter().next()?;
             let commit = if merge_base == hash {
                 RunningCommit::Ancestor(label)
@@ -52,7 +53,7 @@ impl TaggedCommit {
             } else if is_referenced(versions.root(), &hash) {
                 RunningCommit::OtherBranch(label)
             } else {
-                // It was replaced, as by `--amend`, so the dates decide.
+                // No branch or tag has the commit. It was replaced, as by `git commit --amend`, so ignore it.
                 return None;
             };
             Some(Self { commit, version, merge_base, hash, is_merged: OnceCell::new() })

@@ -206,6 +206,9 @@ impl Index<Position> for VersionTimeline<'_> {
 }
 
 impl<'a> VersionTimeline<'a> {
+    /// Starts a list of a stack's versions with the two sides of a change: `new`, and the base from `history`. Older
+    /// versions are read on demand. `filter` says which findings count as failures between two versions.
+    ///
     /// Returns `None` if a side of the change cannot be read.
     pub(super) fn new(
         new: &DeployInputs,
@@ -270,6 +273,8 @@ impl<'a> VersionTimeline<'a> {
         let mut target = self.previous(version)?;
         let mut oldest_reverted = None;
         while self.transition(target, version).has(failure) {
+            // Reading versions is slow. After a few, give up if the oldest one within reach is like the base too, as
+            // after many patch releases of PostgreSQL 16.
             let is_long_search = version == NEW && target == LAST_LIKELY_REVERT;
             if is_long_search && self.is_base_established(failure) {
                 return None;
@@ -277,8 +282,10 @@ impl<'a> VersionTimeline<'a> {
             oldest_reverted = Some(target);
             target = self.previous(target).filter(|it| it.is_within_reach_of(version.older()))?;
         }
+        // If `version` can directly follow its predecessor, there is no failure to excuse.
         let oldest_reverted = oldest_reverted?;
 
+        // A version in between that passes after `target` has probably been deployed.
         if !self.all_fail_after(target, version.older(), failure) {
             return None;
         }
@@ -394,11 +401,13 @@ impl<'a> VersionTimeline<'a> {
         let later = &later.loaded.inputs;
         let missing_files = commit.missing_stack_files(&later.deploy);
         let lacks_all_files = missing_files == later.deploy.source.files.len();
+        // The undone commit has added the stack, unless it has only renamed its files.
         if lacks_all_files && !oldest_undone.may_rename() {
             return None;
         }
 
-        // Discovery is slow, so it only runs if the commit can have deployed the stack in another way.
+        // The search for stacks and deploy commands is slow, so it only runs if the commit can have deployed the stack
+        // in another way: from other files, or with other scripts or settings.
         let deploy_files = deploy_files(&later.deploy);
         let deploy = if missing_files > 0 || undone.iter().any(|it| it.touches(&deploy_files)) {
             commits.discover(&commit, later)

@@ -58,8 +58,8 @@ impl CommittedVersion {
         Arc::clone(result.or_insert_with(|| compare(self.loaded.clone(), swarm.cluster).into()))
     }
 
-    /// Returns the strings of this version's specs with all variables unknown, because a deploy can override a default
-    /// or a committed value.
+    /// Returns the strings of this version's specs as patterns to match running text with, such as `join ${TOKEN}`.
+    /// All variables are left unknown, because a deploy can override a default or a committed value.
     pub(super) fn texts(&self) -> &WrittenTexts {
         self.texts.get_or_init(|| {
             let LoadedStack { inputs, sources, stack } = &self.loaded;
@@ -67,6 +67,8 @@ impl CommittedVersion {
                 |it: &&VariableUse| it.has_default || inputs.environment.contains_key(&it.name);
             let known = stack.variables.iter().filter(has_value).map(|it| it.name.clone());
 
+            // `texts_with_unknown` returns `None` if no variable has a value. The loaded stack can then be used as it
+            // is.
             texts_with_unknown(&known.collect(), &inputs.sources, &inputs.context()).unwrap_or_else(
                 || {
                     let loaded = Mutex::new(Some(stack.clone()));
@@ -235,9 +237,11 @@ impl StackVersions {
         once_with(|| self.descendants()).flatten().flatten().filter_map(|it| self.at(&it.id))
     }
 
-    /// Returns why the swarm can run a commit that is not among [`Self::all`], once those have been read.
+    /// Returns why the search may have missed the commit that the swarm runs, or `None` if it has covered the whole
+    /// history. Call it after reading the versions of [`Self::all`].
     pub(super) fn why_incomplete(&self) -> Option<HistoryGap> {
         let end = locked(&self.ancestors).walk.end();
+        // Each list is `None` if Git fails to give it.
         let Some((descendants, other_branches)) = self.descendants().zip(self.other_branches())
         else {
             return Some(self.head.why_git_failed());
@@ -246,9 +250,11 @@ impl StackVersions {
         if end == WalkEnd::GitFailed || self.repository.has_met_failure() {
             Some(self.head.why_git_failed())
         } else if end == WalkEnd::NoVersion {
+            // No commit has the stack.
             Some(HistoryGap::OutsideGit)
         } else if end == WalkEnd::Limit || descendants.len() + other_branches.len() >= MAX_REVISIONS
         {
+            // The ancestors and the commits beyond `HEAD` are each read only up to a limit.
             Some(HistoryGap::SearchCut(MAX_REVISIONS))
         } else {
             self.head.is_shallow().then_some(HistoryGap::ShallowClone)
@@ -265,8 +271,8 @@ impl StackVersions {
         self.inputs.iter().any(|it| self.repository.is_edited(it))
     }
 
-    /// Returns the version before each recent edit of the stack files, scripts or env files that `is_wanted`, and that of `HEAD` if the files
-    /// have uncommitted edits. This is much faster than reading all [`Self::ancestors`].
+    /// Returns the version of the stack before each recent commit for whose edited lines `is_wanted` returns true. It
+    /// looks at the stack files, scripts and env files. This is much faster than reading all [`Self::ancestors`].
     pub(super) fn before_edits(
         &self,
         is_wanted: impl Fn(&EditedLines) -> bool,
@@ -280,6 +286,8 @@ impl StackVersions {
         let is_edited = files.iter().any(|it| self.repository.is_edited(it));
 
         let wanted = edits.iter().filter(move |it| is_wanted(it)).take(MAX_REVISIONS);
+        // The version before an uncommitted edit is `HEAD`. Git's log lacks the lines of that edit, so it always
+        // counts.
         let head = is_edited.then(|| self.of_head()).flatten();
         head.into_iter().chain(wanted.filter_map(|edit| self.at(&edit.parent)))
     }

@@ -194,8 +194,11 @@ impl ChangeReach {
         call_jobs_named_in(job.map_or("", |it| &*it.name), script)
     }
 
-    /// Returns the jobs of `script` that refer to the file `callee`. Skips samples, Compose commands, and the runs that
-    /// are already known to deploy, such as `deploy.sh` or `Makefile release`.
+    /// Returns the CI jobs or targets of `script` that refer to the file `callee`, which is a deploy script or a stack
+    /// file. They might start its deploy in a way that the search for deploy commands has missed.
+    ///
+    /// Skips samples, and the *runs*: the ways to start a deploy that are already known, such as `deploy.sh` or
+    /// `Makefile release`.
     fn calls_of(&self, script: &str, callee: &str) -> Vec<FileCall> {
         let versions = self.versions(script);
         let is_known_run = |run: &str| self.runs.contains(run);
@@ -203,6 +206,7 @@ impl ChangeReach {
             return Vec::new();
         }
         let callee_name = path::name(callee);
+        // Searching the text first saves parsing most scripts.
         let may_call = versions.is_script && versions.text().contains(callee_name);
         if !may_call || self.is_sample_or_unused(script) {
             return Vec::new();
@@ -436,7 +440,8 @@ impl ChangeReach {
             return self.files_named(name).collect();
         }
 
-        // `shop_*` does not look like a path, and `*.json` would match unrelated files.
+        // `shop_*` does not look like a path. `*.json` would match unrelated files, so a pattern needs a letter outside
+        // its extension. `is_specific` itself only knows the extensions of YAML.
         let stem = written.trim_end_matches(".json").trim_end_matches(".sh");
         if !written.contains(['.', '/']) || !is_specific(stem) {
             return Vec::new();

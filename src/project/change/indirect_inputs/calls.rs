@@ -24,13 +24,16 @@ struct CallSignature<'a> {
 }
 
 impl ChangeReach {
-    /// Whether the change edits or adds a call of a deploy script that discovery has not followed, as when
-    /// `ssh manager "./up.sh shop"` in `script` becomes `ssh manager "./up.sh market"`.
+    /// Whether the change edits or adds a call of a deploy script that the search for deploy commands could not follow,
+    /// as when `ssh manager "./up.sh shop"` in `script` becomes `ssh manager "./up.sh market"`. Both versions of the
+    /// stack then look the same, although the deploy has changed.
     pub(super) fn has_changed_call(&self, script: &str) -> bool {
+        // The calls in a script that is known to start a deploy have been followed, and a sample deploys nothing.
         if self.runs.contains(script) || self.is_sample_or_unused(script) {
             return false;
         }
         let versions = self.versions(script);
+        // These quick tests save parsing most files.
         if !versions.is_script
             || !versions.is_changed()
             || !self.may_name_deploy_script(versions.text())
@@ -39,7 +42,7 @@ impl ChangeReach {
         }
 
         let old_calls = self.unfollowed_calls(script, versions.old_outline());
-        // A first call is just another way to start the deploy that we know.
+        // If the script had no such call, a new one only adds a way to start a known deploy, and alters none.
         if old_calls.is_empty() {
             return false;
         }
@@ -61,7 +64,8 @@ impl ChangeReach {
         })
     }
 
-    /// Returns the calls of deploy scripts in one version of `script`, except in the jobs that discovery has followed.
+    /// Returns the calls of deploy scripts in one version of `script`, in a form that can be compared with another
+    /// version. `outline` has the statements of that version.
     fn unfollowed_calls<'a>(
         &self,
         script: &str,
@@ -70,10 +74,12 @@ impl ChangeReach {
         let mut calls = BTreeSet::new();
         for statement in outline.statements.iter().filter(|it| self.calls_deploy(script, it)) {
             let job = statement.scope.job.as_deref().unwrap_or_default();
+            // `runs` has the jobs whose calls were followed to a stack, such as `Makefile release`.
             if self.runs.contains(&format!("{script} {job}")) {
                 continue;
             }
 
+            // `./up.sh $NAME` also changes if `NAME=shop` does, or if the `ssh manager` that launches it does.
             let variables = referenced_variables(&statement.text);
             let assignments = variables
                 .iter()
@@ -89,6 +95,7 @@ impl ChangeReach {
 
     /// Whether a statement of `script` runs a file that deploys a stack.
     fn calls_deploy(&self, script: &str, statement: &Statement) -> bool {
+        // `SCRIPT=./up.sh` and `chmod +x up.sh` name the file without running it.
         if statement.file_use == FileUse::Assignment
             || !statement.commands.iter().any(ParsedCommand::may_run_script)
         {
@@ -96,13 +103,15 @@ impl ChangeReach {
         }
 
         self.referenced_paths(script, statement).files.iter().any(|callee| {
+            // `runs` has the known ways to start a deploy: a whole file, or a file and a target, as in
+            // `Makefile deploy`. A shell script has no targets, so it is enough that it contains the deploy command.
             let deploys_whenever_run = self.runs.contains(callee)
                 || (self.deploy_scripts.contains(callee)
                     && detect_script_format(callee) == Some(ScriptFormat::Shell));
             if deploys_whenever_run {
                 return true;
             }
-            // `make test` uses the same Makefile as `make deploy`.
+            // `make test` uses the same Makefile as `make deploy`, so the call must name a target that deploys.
             let mut arguments = statement.commands.iter().flat_map(ParsedCommand::arguments);
             arguments.any(|target| self.runs.contains(&format!("{callee} {target}")))
         })

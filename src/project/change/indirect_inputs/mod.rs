@@ -299,6 +299,8 @@ impl ChangeReach {
     fn changed_settings(&self) -> &[Arc<FileVersions>] {
         self.changed_settings.get_or_init(|| {
             let candidates = self.changed.iter().filter(|file| {
+                // The files of a known deploy are traced with that deploy. Source code and samples set no variables for
+                // one.
                 let belongs_to_known_deploy =
                     self.env_files.contains(*file) || self.deploy_scripts.contains(*file);
                 !belongs_to_known_deploy
@@ -314,6 +316,7 @@ impl ChangeReach {
             candidates
                 .map(|file| self.versions(file))
                 .filter(may_reach_deploy)
+                // An edit of comments does not count. A Compose or Kubernetes file only sets variables in containers.
                 .filter(|file| file.is_changed() && !file.is_container_manifest)
                 .collect()
         })

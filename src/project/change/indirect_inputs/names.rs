@@ -31,7 +31,10 @@ pub(super) fn referenced_variables(text: &str) -> Vec<String> {
     found
 }
 
-/// Adds the names after each `$`. `$(A)` can be a function of a shell or a variable of Make, so it counts as both.
+/// Adds to `found` the names that `text` refers to with a `$`, such as `TAG` for `$TAG`. A function's name ends in
+/// `()`.
+///
+/// `$(A)` can call a shell function or read a variable of Make, so it gives both `A()` and `A`.
 fn add_shell_references(text: &str, found: &mut Vec<String>) {
     for after_dollar in text.split('$').skip(1) {
         let inner = after_dollar.strip_prefix(['{', '(']).unwrap_or(after_dollar);
@@ -45,7 +48,8 @@ fn add_shell_references(text: &str, found: &mut Vec<String>) {
         // With arguments, as in `$(version web)`, it can only be a call.
         let may_be_variable = !may_be_call || rest.starts_with(')');
         if may_be_variable {
-            // `${var.size}` refers to `size`, but `$NAME.yml` refers to `NAME`.
+            // In braces, up to three dotted keys are read, and the last is the name: `${var.size}` refers to `size`.
+            // Without braces, a dot ends the name: `$NAME.yml` refers to `NAME`.
             let max_keys = if after_dollar.starts_with('{') { 3 } else { 1 };
             let last_key = dotted_name.split('.').take(max_keys).last();
             found.extend(last_key.map(str::to_owned));
@@ -53,9 +57,11 @@ fn add_shell_references(text: &str, found: &mut Vec<String>) {
     }
 }
 
-/// Adds the names in each `{{ … }}`, such as `size` for `${{ fromJSON(matrix.size) }}`.
+/// Adds to `found` the variables in each `{{ … }}` of a workflow or a playbook, such as `size` for
+/// `${{ fromJSON(matrix.size) }}`.
 fn add_expression_references(text: &str, found: &mut Vec<String>) {
     let expressions = text.split("{{").skip(1).filter_map(|it| it.split_once("}}"));
+    // Split each expression into dotted paths. Quotes and `(` are kept, to recognize literals and functions below.
     let paths = expressions
         .flat_map(|(inner, _)| inner.split(|it| !is_in_name(it) && !"-.'(".contains(it)));
 
@@ -64,8 +70,9 @@ fn add_expression_references(text: &str, found: &mut Vec<String>) {
         match path.split('.').collect::<Vec<_>>()[..] {
             // These are literals, such as `'live'` and `3`.
             _ if path.starts_with('\'') || !path.contains(char::is_alphabetic) => {}
-            // These contexts of GitHub are not in the repository.
+            // These values of GitHub are not set in the repository, except for `github.event.inputs.size`.
             ["secrets" | "vars" | "github", ..] if !path.contains("inputs.") => {}
+            // `steps.build.outputs.tag` depends on the step `build`, and on whatever assigns `tag`.
             ["steps", id, .., name] => found.extend([format!("steps.{id}"), name.to_owned()]),
             // Both Ansible's `size.stdout` and GitHub's `matrix.size` refer to `size`.
             [name, "stdout"] | [.., name] => found.push(name.to_owned()),
@@ -74,14 +81,15 @@ fn add_expression_references(text: &str, found: &mut Vec<String>) {
     }
 }
 
-/// Returns the words that may be paths, with each variable replaced by `*`. A default such as the one in
-/// `${FILE:-live.env}` is kept.
+/// Returns the words of a command that may be paths, with each variable replaced by `*`, so that `sites/$1.env` gives
+/// `sites/*.env`. A default such as the one in `${FILE:-live.env}` is kept.
 pub(super) fn paths(text: &str) -> Vec<String> {
     /// Matches `${{ a }}`, `{{ a }}`, `${A}`, `{A}`, `$(A)` and `$A`. A `${…}` with a dot might hold a file name, and
     /// does not match.
     static VARIABLE: LazyLock<Option<Regex>> = LazyLock::new(|| {
         Regex::new(r"\$?\{\{[^{}(]*\}\}|\$\{[^{}.]*\}|(?-u:\{\w+\}|\$\(\w+\)|\$\w+)").ok()
     });
+    // The test for `$` and `{` saves running the regex on most commands.
     let with_wildcards = if text.contains(['$', '{'])
         && let Some(variable) = &*VARIABLE
     {
@@ -94,6 +102,7 @@ pub(super) fn paths(text: &str) -> Vec<String> {
     with_wildcards
         .split(|it| !is_in_path(it))
         .map(without_path_prefix)
+        // Skip what is unlikely to name a file: the `*` or `**` left by `$A` or `$A$B`, and very long words.
         .filter(|it| (2..200).contains(&it.len()) && !it.contains("**"))
         .map(str::to_owned)
         .collect()

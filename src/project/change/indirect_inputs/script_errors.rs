@@ -87,20 +87,23 @@ impl ChangeReach {
             || self.sourced.contains(file)
     }
 
-    /// Whether a file deploys a stack, calls a script that does, or is used by one.
+    /// Whether a file with a syntax error or CRLF line ends matters to a deploy: it deploys a stack, calls a script
+    /// that does, or is used by one.
     fn leads_to_deploy(&self, file: &str) -> bool {
         if self.is_of_known_deploy(file) {
             return true;
         }
 
-        // The error can hide the command, or the call of the script that has it.
+        // The error can keep the parser from finding the deploy command, or the call of the script that has it. So
+        // search the text of both versions, unless the file is only a sample.
         let versions = self.versions(file);
         let calls_deploy = self.deploy_scripts.iter().any(|it| versions.mentions(path::name(it)));
         if !self.is_sample_or_unused(file) && (calls_deploy || versions.any(mentions_deploy)) {
             return true;
         }
 
-        // A run is a file with an optional job, such as `deploy.sh` or `Makefile release`.
+        // Otherwise, look for it among the files that the known deploys refer to. Each starts at a *run*, which is a
+        // file with an optional job, such as `deploy.sh` or `Makefile release`.
         let runs = self.runs.iter().map(|it| it.split_once(' ').unwrap_or((it, "")));
         let entry_points = runs.map(|(script, job)| (script.to_owned(), job.to_owned())).collect();
         self.call_chain(&entry_points).files.contains_key(file)

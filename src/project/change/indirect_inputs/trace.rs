@@ -105,7 +105,9 @@ impl Readers {
     /// Returns the input of the deploy that a definition of `dependency` leads to. If the stack uses `${TAG}` and a
     /// script has `TAG=$version`, that is `TAG` for a definition of either variable.
     ///
-    /// `audience` is what can see the definition, or `None` if anything might. Returns `None` if no reader can see it.
+    /// `audience` has the statements that can see the definition, such as the rest of the function for a `local`. It is
+    /// `None` if anything might. Returns `None` if neither the deploy nor a statement that uses `dependency` can see
+    /// it.
     fn input_behind(
         &self,
         dependency: &TracedDependency,
@@ -116,13 +118,14 @@ impl Readers {
             TracedDependency::Variable(name) => {
                 self.stack_variables.contains(name) && is_visible_to_deploy
             }
-            // If no statement has added it to the work list, the search has started from it.
+            // A file or a placeholder that no traced statement uses is one that the deploy needs directly.
             _ => !self.by_dependency.contains_key(dependency),
         };
         if is_input_itself {
             return Some(dependency.clone());
         }
 
+        // Otherwise, it leads to the same input as the first statement that uses it and can see the definition.
         let is_visible_to =
             |reader: &StatementId| audience.is_none_or(|it| it.statements.contains(reader));
         let readers = self.by_dependency.get(dependency)?;
@@ -342,6 +345,7 @@ impl<'a> Trace<'a> {
             EnvironmentSet::named_in([&file.path])
                 .differs_from(EnvironmentSet::named_in(stack_files.iter().chain(env_files)))
         };
+        // A config, a secret or a service's `env_file` goes to the containers, and not to the deploy.
         !service_files.contains(&file.path)
             && !self.is_beside_other_stack(&file.path)
             && !is_for_other_environment()
@@ -607,13 +611,15 @@ impl<'a> Trace<'a> {
                 // `stack.yml` can mean `shop/stack.yml`. Comparing strings first saves the slower comparison of paths.
                 let is_shorter_path =
                     own_file.ends_with(named) && Path::new(own_file).ends_with(named);
-                // A longer path, such as `/srv/repo/shop/stack.yml`, can mean it too.
+                // A longer path, such as `/srv/repo/shop/stack.yml`, can mean it too, but `myshop/stack.yml` cannot.
                 is_shorter_path
                     || named
                         .strip_suffix(own_file)
                         .is_some_and(|it| !it.ends_with(char::is_alphanumeric))
             })
         };
+        // A statement is only ruled out if it names stack files, this deploy's files are known, and none of them is
+        // named.
         named_stacks.is_empty()
             || self.unknowns.is_stack_source_unknown
             || self.unknowns.stack_files.iter().any(is_named)
@@ -752,8 +758,8 @@ impl<'a> Trace<'a> {
         !file.is_new() && usage.new_references(file, self.reach).iter().any(assigns_traced_variable)
     }
 
-    /// Whether a changed `file` of the call chain might be used to generate a file or variables for the deploy, even
-    /// if no defining statement reads it. `usage` says how the chain uses the file.
+    /// Whether a changed `file` that the deploy's scripts refer to might be used to generate a file or variables for
+    /// the deploy, even if no traced command is seen to read it. `usage` says how the scripts use the file.
     fn may_be_generator_input(&self, file: &FileVersions, usage: &ChainFile) -> bool {
         let DeployUnknowns { generated_files, env_files, service_files, .. } = self.unknowns;
         let path = file.path.as_str();
@@ -769,11 +775,13 @@ impl<'a> Trace<'a> {
             return !self.reach.is_sample_or_unused(path);
         }
 
+        // Code such as `render.py` counts if it might write the stack file.
         if file.is_script || is_application_file(path) {
             return self.may_be_stack_generator(file);
         }
 
-        // A settings file might be turned into the stack file or into variables, as by `render site.conf`.
+        // A settings file that a program gets, as in `render site.conf`, might be turned into the stack file or into a
+        // variable. That only matters if we have found no other source for the one or the other.
         let is_program_input =
             usage.is_loaded && !is_used_directly && !self.reach.is_sample_or_unused(path);
         is_program_input

@@ -48,6 +48,8 @@ pub(super) struct Visibility<'a> {
 }
 
 impl<'a> Visibility<'a> {
+    /// Prepares to decide which statements can see each assignment in `chain_files`, which are the scripts of one
+    /// deploy and the files that they refer to. Only the scripts are indexed, because only they can be called.
     pub(super) fn new(
         reach: &'a ChangeReach,
         unknowns: &'a DeployUnknowns,
@@ -98,7 +100,8 @@ impl<'a> Visibility<'a> {
         audience
     }
 
-    /// Collects the statements of a `block` of `file`, and of all the functions and scripts that it calls.
+    /// Finds what can see the variables of a `block` of `file`, such as a function with `local TAG=1`: the block's own
+    /// statements, those of all the functions and scripts that it calls, and perhaps the deploy.
     ///
     /// Returns `None` if they cannot be listed, as with `eval "$step"`, or once [`MAX_STATEMENTS`] have been followed.
     fn follow_calls(
@@ -127,6 +130,8 @@ impl<'a> Visibility<'a> {
             audience.statements.insert(ptr::from_ref(statement));
 
             let referenced = self.reach.referenced_paths(file, statement);
+            // The deploy might get the variables if the statement names a stack file or the deploy script, or if it
+            // deploys or writes something that the deploy might read.
             audience.has_deploy |= !referenced.stacks.is_empty()
                 || referenced.files.contains(deploy_script)
                 || self.may_feed_deploy(statement);

@@ -86,6 +86,7 @@ impl ScriptOutline {
         let is_nonlocal_option = |word: &String| word.starts_with('-') && word.contains(['g', 'n']);
         let is_local = is_declaration && !words.iter().any(is_nonlocal_option);
 
+        // The name ends at the `=` of `TAG=1`, or at the `+` of `TAG+=1`.
         for name in words.iter().filter_map(|it| it.split(['=', '+']).next()) {
             if is_local && let Some(function) = &mut self.function {
                 function.locals.insert(name.to_owned(), scope.conditions_hash);

@@ -94,6 +94,7 @@ fn assignments(line: &str) -> impl Iterator<Item = (&str, &str)> {
     });
 
     found.enumerate().map(|(position, (name, value))| {
+        // Truncate the later values, so that a long line such as minified JSON is not copied once for each key.
         if position >= MAX_FULL_VALUES
             && let Some((end, _)) = value.char_indices().nth(TRUNCATED_VALUE_CHARS)
         {

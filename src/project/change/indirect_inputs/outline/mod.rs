@@ -394,6 +394,8 @@ impl ScriptOutline {
         self.push_statement(text, stages, possible_paths, file_use, &unconditional);
     }
 
+    /// Appends an assignment or a command, and counts its memory toward [`MAX_SIZE`]. Its `on_failure` and `lifetime`
+    /// start with defaults, which the code that reads a shell script can refine.
     fn push_statement(
         &mut self,
         text: String,

@@ -148,6 +148,7 @@ impl ScriptOutline {
     /// Adds one statement for the whole mapping `node` if the mapping runs an action, writes a file or declares a variable.
     fn add_mapping_as_statement(&mut self, node: &Node, parent_key: &str, scope: &StatementScope) {
         let field = |key: &str| node.get(key).and_then(Node::as_text);
+        // In `with: {path: dist}`, `path` is an input of a GitHub action, and not a file that an Ansible module writes.
         let holds_action_inputs = parent_key == "with";
         if let Some(action) = field("uses").and_then(|it| it.split('@').next()) {
             // A GitHub step, such as `uses: example/render@v1`.
@@ -181,18 +182,20 @@ impl ScriptOutline {
         self.add_command(text, vec![command], FileUse::Reads, scope);
     }
 
-    /// Adds a GitHub step with `uses:` as a command. If the step has an `id`, its outputs count as computed from its
-    /// inputs.
+    /// Adds a GitHub step such as `uses: example/render@v1` as a command, with its `with:` inputs as the arguments.
+    /// `action` is the name before the `@`.
     fn add_action(&mut self, action: &str, step: &Node, scope: &StatementScope) {
         // The `script` of an action is code, which `add_node` adds command by command.
         let inputs = step.get("with").filter(|it| it.get("script").is_none());
         let inputs = inputs.map_or_default(node_text);
+        // `${{ steps.build.outputs.tag }}` depends on these inputs. Parentheses mark a value as computed, like `$(…)`.
         if let Some(id) = step.get("id").and_then(Node::as_text) {
             self.add_assignment(&format!("steps.{id}"), format!("({inputs})"), scope);
         }
 
         let file_use =
             if is_read_only_program(action) { FileUse::Reads } else { FileUse::UnknownProgram };
+        // An action that may edit a stack file is recorded in lower case, and is looked up here by that name.
         let name = action.to_lowercase();
         // The text lists the files that can define a local action such as `./ci/ship`, so that they are followed.
         let text = format!("{name} {action} {action}/action.yml {action}/action.yaml {inputs}");
