@@ -38,14 +38,19 @@ impl StackDeploy {
                 .is_ok()
     }
 
-    /// Returns this deploy with the variables that it has after loading its [`Self::local_env_files`], if it has any.
+    /// Returns this deploy with the variables of its [`Self::local_env_files`]: those that its script loads, that the
+    /// repository lacks, and that this machine has, such as a Git-ignored `.env`. Returns `None` if there are none.
+    ///
+    /// The values come from a *second search*, which follows the deploy script again as if those files were committed.
     pub(super) fn with_local_env_files(&self, files: &(dyn Files + Sync)) -> Option<Self> {
+        // No value is taken from the deploy script, so its env files don't matter.
         if self.options.has_only_given_variables {
             return None;
         }
 
         let mut added = BTreeSet::new();
         let mut found: Option<(StackDefinition, DeployMethod)> = None;
+        // An env file can load another one, so search until no further file turns up.
         for _ in 0..MAX_CHAIN {
             let method = found.as_ref().map_or(&self.source.method, |(_, method)| method);
             // The second search lists few files, so it can also miss a committed one that an ignored one loads.
@@ -64,9 +69,11 @@ impl StackDeploy {
             return None;
         }
 
+        // Only the files that the repository lacks are recorded as read from this machine.
         added.retain(|it| self.source.overview.files.binary_search(it).is_err());
         let mut deploy = match found {
             Some((stack, method)) => self.with_variables_of(stack, method),
+            // The second search has not found the deploy again, so the files may set any variable.
             None => self.clone().with_unknown_variables(),
         };
         deploy.own_source().followed_env_files =
@@ -74,21 +81,25 @@ impl StackDeploy {
         Some(deploy)
     }
 
-    /// Makes the variables of the stack `files` unknown that have no value, if the deploy loads an env file whose path is
-    /// unknown. A comparison with a swarm would otherwise announce their defaults as changes.
+    /// If the deploy loads an env file whose path is unknown, as with `set -a; . "$1"`, marks the variables of the
+    /// stack `files` as set at deploy time. Those without a value here then count as unknown.
+    ///
+    /// A comparison with a swarm would otherwise announce their defaults as changes.
     pub(super) fn with_unknown_env_file(
         &self,
         environment: Environment,
         files: &Sources,
     ) -> Environment {
+        // A comparison with a saved snapshot has no live swarm, and sets `ReadIfIgnored` instead.
         let is_compared = self.swarm.live.is_some()
             || self.options.absent_env_files == AbsentEnvFiles::ReadIfIgnored;
-        let loadings = &self.source.method.loaded_env_files.sequence.0;
+        let loads_unknown_file =
+            self.source.method.loaded_env_files.sequence.0.contains(&EnvLoading::UnknownFile);
         // In these cases, the user supplies the values.
         let has_values = self.options.strict
             || self.options.has_only_given_variables
             || !self.source.env_files.is_empty();
-        if !is_compared || has_values || !loadings.contains(&EnvLoading::UnknownFile) {
+        if !is_compared || has_values || !loads_unknown_file {
             return environment;
         }
 
@@ -97,13 +108,19 @@ impl StackDeploy {
         environment.with(given)
     }
 
-    /// Describes this deploy as discovery knows it, if a command deploys it.
+    /// Converts this deploy back to the types of discovery, so that its script can be followed again. Returns `None` if
+    /// no command deploys it.
     fn as_followed(&self) -> Option<FollowedDeploy<'_>> {
         let source = &*self.source;
+        // `exports` has the variables of each command that deploys the stack.
+        if source.exports.is_empty() {
+            return None;
+        }
+
         let in_repository = |path: &PathBuf| relative_to(&source.root, &full_path(path));
         let stack = StackDefinition {
             name: source.name.clone(),
-            files: source.id.as_ref().filter(|_| !source.exports.is_empty())?.files.clone(),
+            files: source.id.as_ref()?.files.clone(),
             env_files: source.sourced_env_files.iter().map(in_repository).collect(),
             from: source.origin.clone()?,
             ..StackDefinition::default()
@@ -117,19 +134,24 @@ impl StackDeploy {
         Some(FollowedDeploy { root: &source.root, overview: &source.overview, stack, facts })
     }
 
-    /// Takes the variables from a second search, which has found this deploy as `stack` and `method`. Its name, files and
-    /// flags stay, so that a report calls it the same with and without `--live`.
+    /// Returns this deploy with the variables of `stack` and `method`, which result from following its script again
+    /// with this machine's env files. Its name, files and flags stay, so that a report calls it the same with and
+    /// without `--live`.
     fn with_variables_of(&self, stack: StackDefinition, mut method: DeployMethod) -> Self {
+        // Decide whether the deploy may still set variables whose names we don't know.
         let has_other_variables = match self.options.absent_env_files {
+            // Every env file has been read, which leaves only sources such as a secrets manager.
             AbsentEnvFiles::Read => {
                 method.loaded_env_files.sequence.has_unknown_source(stack.given.others)
             }
+            // Strict mode counts unknown inputs as absent, so the new search must not add any.
             _ if self.options.strict => self.source.deploy_time_variables.others,
             _ => stack.given.others || self.options.has_unknown_variables,
         };
 
         let mut deploy = self.clone();
         let source = deploy.own_source();
+        // Write the paths of the env files in the same form as those of the stack files.
         let is_relative = source.files.first().is_some_and(|it| it.is_relative());
         let absolute = stack.env_files.iter().map(|it| source.root.join(it));
         source.sourced_env_files =
@@ -138,6 +160,8 @@ impl StackDeploy {
         source.deploy_time_variables.others = has_other_variables;
 
         let own = &mut source.method;
+        // A value from an env file replaces the one that was known without that file. The `variables` of the settings
+        // are added last, so that they take precedence over those of the script.
         own.variables.retain(|name, _| !method.loaded_env_files.values.contains_key(name));
         own.variables.append(&mut method.variables);
         own.variables.extend(source.listed_variables.clone());

@@ -307,15 +307,19 @@ impl<'a> Objects<'a> {
             .collect()
     }
 
-    /// Returns the objects that a deploy needs and that another may create before it.
+    /// Returns the networks, secrets and configs that the deploy at index `own` needs, and that another deploy may
+    /// create before it.
     fn created_before(&self, own: usize) -> CreatedObjects {
         let Some(footprint) = self.footprints.get(&own) else { return CreatedObjects::default() };
         let member = &self.members[own];
         let is_earlier = |at: &usize| {
             let other = &self.members[*at];
-            *at != own && member.tie(other).is_some() && !member.is_before(other)
+            let may_share_swarm = || member.tie(other).is_some();
+            // If the order of two deploys is unknown, the other one may come first.
+            *at != own && may_share_swarm() && !member.is_before(other)
         };
 
+        // Both `lists` and `creators` have an item for each kind: networks, secrets and configs.
         let lists = footprint.needed.lists();
         let [networks, secrets, configs] = [0, 1, 2].map(|kind| {
             let is_created = |name: &&String| {
@@ -359,7 +363,10 @@ struct Mentions {
     external: bool,
 }
 
+/// Searches the text of a stack's files for `networks` and `external`. That shows, without parsing them, whether the
+/// stack can share a network with another.
 fn search_keywords(home: &Home, workspace: &Workspace) -> Mentions {
+    // Standard input (`-`) and a shell's `<(…)` can be read only once, so they are not searched.
     let files = home.files.iter().filter(|it| !it.ends_with("-") && !is_handed_over(it));
     let read = |path: &PathBuf| {
         let bytes = workspace.files.read(path).inspect_err(|error| {

@@ -23,7 +23,8 @@ impl StackDeploy {
         self
     }
 
-    /// Adds what follows from the way in which the user has selected `new`.
+    /// Gives this deploy, the old side of a comparison, the options that follow from how the user has selected `new`,
+    /// as by naming its files. Both sides are then judged with the same knowledge.
     pub(crate) fn selected_like(mut self, new: &Self) -> Self {
         if new.options.has_known_inputs {
             self = self.with_known_inputs();
@@ -33,13 +34,16 @@ impl StackDeploy {
         self.options.is_named = new.options.is_named;
         self.options.is_unrelated_to_repository = new.options.is_unrelated_to_repository;
 
-        // No command deploys either version, so an edit to some script must not make old faults look new.
+        // `unknown.deployment` can name a script that might deploy the stack in a way that we cannot follow, which
+        // lowers errors to warnings. If no command is known to deploy either version, the old side must not keep such a
+        // doubt alone, or an edit to that script would make old faults look new.
         let stays_guessed = self.source.evidence == DeployEvidence::Resembles
             && new.source.evidence == DeployEvidence::Resembles;
         if stays_guessed && new.source.unknown.deployment.is_none() {
             self.own_source().unknown.deployment.take_if(|it| it.script().is_some());
         }
-        // Learning which file a script generates doesn't change the stack either.
+        // If both sides suspect the same script, they get the same reason. Learning which file that script generates
+        // doesn't change the stack.
         let [old_script, new_script] = [&self, new]
             .map(|it| it.source.unknown.deployment.as_ref().and_then(UnknownDeployment::script));
         if stays_guessed && new_script.is_some() && old_script == new_script {
@@ -142,7 +146,10 @@ impl DeploySource {
         }
     }
 
+    /// Whether both deploys read the same paths, with the same variables and in the same way. The content of the files
+    /// is not compared.
     fn has_same_inputs(&self, new: &Self) -> bool {
+        // Ignore the facts about the stack's name and about other files of the repository, which are not inputs.
         let unknown = |it: &Self| UnknownDeployInputs {
             candidates: None,
             name: false,

@@ -51,11 +51,16 @@ impl DeployInputs {
         signs.collect::<Option<Vec<_>>>()?.into_iter().next()
     }
 
-    /// Returns the commands that this run might stand for, each with what it exports on every way through its script.
+    /// Returns the commands of the repository that deploy this stack, in any environment, and that this run of
+    /// `diff --script` might therefore stand for.
+    ///
+    /// A script can reach one command in several *ways*, as through both branches of an `if`. Each command is returned
+    /// once, with the variables that it gets on all of them.
     fn deploy_commands(&self) -> Vec<CommandExports> {
         let sources =
             std::iter::once(&self.deploy.source).chain(&self.deploy.swarm.other_environments);
         let mut ways: Vec<_> = sources.flat_map(|it| &it.exports).collect();
+        // If the repository itself calls `diff --script`, this run is taken to be one of those calls.
         if ways.iter().any(|it| it.writes_script) {
             ways.retain(|it| it.writes_script);
         }
@@ -87,16 +92,19 @@ struct ShellComparison<'a> {
 }
 
 impl ShellComparison<'_> {
-    /// Returns the first difference from the shell of a `command`, with the variables that show it.
+    /// Returns the first sign that the current shell is not the one in which a deploy `command` runs, with the names of
+    /// the variables that show it. For example, the script exports `DATA` before the command, but it is unset here.
     fn mismatch(&self, command: &CommandExports) -> Option<(ShellMismatch, Vec<String>)> {
         let sequence = &command.loaded.sequence;
         let unset = self.names_where(|name, _| !self.has_value(name));
         let mut mismatches = vec![(ShellMismatch::Lacking, self.lacking(command))];
 
+        // If the command needs an env file that this machine lacks, the unset variables might belong in it.
         if let Some(path) = self.missing_file(command).filter(|_| !self.may_have_loaded_file()) {
             mismatches.push((ShellMismatch::MissingFile(path), unset.clone()));
         }
-        // Inside `diff --script`'s own deploy, a later line can override a literal, and a source can leave a variable unset.
+        // If the command is `diff --script` itself, these two signs can also occur in its real shell: a later line of
+        // the script can override a literal, and a source such as a secrets manager can leave a variable unset.
         if !command.writes_script {
             mismatches.push((ShellMismatch::OtherValues, self.with_other_values(command)));
             if sequence.has_unknown_source(command.exported.others) {
@@ -120,15 +128,18 @@ impl ShellComparison<'_> {
         })
     }
 
-    /// Returns the variables that a `command` gets from the env files which this machine has, and the repository lacks.
+    /// Returns the variables that a deploy `command` always gets from env files that this machine has and the
+    /// repository lacks, such as a Git-ignored `.env`.
     fn exported_by_absent_files(&self, command: &CommandExports) -> BTreeSet<String> {
         let mut names = BTreeSet::new();
         for loading in &command.loaded.sequence.0 {
             let EnvLoading::Absent { file, exports_all, need } = loading else { continue };
+            // Only some ways through the script load this file, so the command can run without its variables.
             if *need == FileNeed::Conditional {
                 continue;
             }
             let Some(text) = self.text(&file.path) else { continue };
+            // Unless the script exports the whole file, as with `set -a`, only lines with `export` reach Docker.
             let has_export =
                 |start: usize| text[..start].trim_end_matches([' ', '\t']).ends_with("export");
             // An indented line is probably inside a condition.

@@ -140,6 +140,9 @@ impl DeployInputs {
         let passed = entries.filter_map(|entry| {
             let value = entry.value.as_ref()?;
             let span = entry.name.span();
+            // Loading has filled in such an entry, so it has the value of the variable although its text lacks that
+            // value, unlike `LEVEL=info`. The name is removed from the text first, because the value can occur in it by
+            // chance.
             let is_passed = self.environment.get(&entry.name.value) == Some(&value.value)
                 && !text_at(&self.sources, value.span())?
                     .replacen(&entry.name.value, "", 1)
@@ -205,6 +208,8 @@ impl DeployInputs {
             entries.filter(|it| it.from_shell || it.value.is_none()).map(|it| &it.name.value);
         let used: BTreeSet<_> = stack.variables.iter().map(|it| &it.name).chain(bare).collect();
 
+        // To find an indirect use, read the env files again with another value for the variable, and see whether a
+        // value that the stack uses changes. Appending `0` is just a way to get a different value.
         let changes_used_value = || {
             let mut deploy = self.deploy.without_nodes();
             let other_value = format!("{}0", self.environment.get(name).map_or("", String::as_str));
@@ -220,6 +225,7 @@ impl DeployInputs {
     /// Returns the keys of the services that take a variable from the shell, from `--env-file` or from the deploy.
     pub fn services_with_outside_values<'a>(&self, stack: &'a Stack) -> BTreeSet<&'a str> {
         let given = self.outside_values(stack);
+        // A file from `--env-file` need not be in Git. Its values are those that differ from the committed ones.
         let committed =
             (!self.deploy.source.env_files.is_empty()).then(|| self.committed_variables());
         let is_outside = |name: &String| {
@@ -229,6 +235,7 @@ impl DeployInputs {
 
         let mut keys = BTreeSet::new();
         for service in &stack.services {
+            // A bare name, as in `environment: [LEVEL]`, uses a variable without a `$`.
             let mut bare =
                 service.environment.iter().filter(|it| it.from_shell || it.value.is_none());
             if bare.any(|it| is_outside(&it.name.value)) {
@@ -236,6 +243,7 @@ impl DeployInputs {
             }
         }
         for used in stack.variables.iter().filter(|it| is_outside(&it.name)) {
+            // The path is like `services.web.image` or `configs.site.name`. The latter affects each user of `site`.
             let [section, key, ..] = &used.path[..] else { continue };
             keys.extend(users(section, key, stack));
         }

@@ -160,11 +160,12 @@ impl StackDeploy {
         existing
     }
 
-    /// Adds the objects that the deploy script creates first.
+    /// Adds to the `existing` objects the networks, secrets and configs that the script creates before it deploys.
     fn add_scripted_objects(&self, existing: &mut Existing) {
         let mut created = CreatedObjects::default();
         for (object, name) in &self.source.method.created_objects {
-            // `docker secret create "$name"` might create any secret, so we no longer know which ones exist.
+            // `*` stands for an unknown part of a name. `docker secret create "$name"` might create any secret, so the
+            // list becomes `None`, which means that every secret is assumed to exist.
             let is_unknown = name.chars().all(|it| it == '*');
             match object {
                 Object::Secret if is_unknown => existing.secrets = None,
@@ -269,7 +270,8 @@ impl StackDeploy {
         Ok(files)
     }
 
-    /// Reads the swarm of this deploy, and adds the texts that describe it to the sources.
+    /// Reads the nodes of this deploy, from the running swarm or else from a file, and adds the texts that describe
+    /// them to the sources. Returns `None` if there is neither.
     pub(super) fn read_nodes(
         &mut self,
         workspace: &Workspace,
@@ -277,6 +279,8 @@ impl StackDeploy {
     ) -> Result<Option<Arc<ParsedNodes>>, InputError> {
         let nodes = match self.swarm.live.clone() {
             Some(swarm) => {
+                // The running swarm replaces the inventory file, but only that file has keys such as zones. They are
+                // saved in `replaced_inventory`, and added below.
                 self.keep_inventory(workspace);
                 Some(swarm.nodes(sources))
             }
@@ -290,7 +294,8 @@ impl StackDeploy {
         Ok(Some(nodes))
     }
 
-    /// Reads the inventory or the snapshot, and adds its text to the sources.
+    /// Reads the file that describes the nodes, an inventory or a saved snapshot, and adds its text to the sources.
+    /// Returns `None` if the deploy has no such file, or if an editor cannot read it.
     fn read_node_file(
         &self,
         workspace: &Workspace,
@@ -301,7 +306,7 @@ impl StackDeploy {
         let source = sources.add(path.display().to_string(), text);
         let nodes =
             workspace.parse_nodes(&path.to_string_lossy(), source, &sources.get(source).text);
-        // Each command that needs the nodes quotes their problems.
+        // A report quotes the lines that have problems, so any passwords in this file must be masked in the output.
         if !nodes.problems.is_empty() {
             stream::add_located(sources, &swarm_plan_core::hidden::in_quoted_file(source, sources));
         }
@@ -421,15 +426,17 @@ fn read_from(path: &Path, files: &dyn Files) -> Result<String, InputError> {
         .map_err(|source| InputError::Decode { path: path.to_owned(), source })
 }
 
+/// Reads the file at `path` from `files`. The path can also be `-` for standard input, or a shell's `<(…)`.
 fn read_bytes(path: &Path, files: &dyn Files) -> Result<Vec<u8>, InputError> {
     let bytes = if is_stdin(path) || disk::is_handed_over(path) {
         read_stream(path)
     } else {
-        // A revision only knows absolute paths.
+        // `files` can be a Git revision, which only knows absolute paths.
         disk::absolute(path).and_then(|it| files.read(&it))
     };
 
     bytes.map_err(|source| match source.kind() {
+        // The path is not a regular file, but something such as a named pipe.
         io::ErrorKind::Unsupported => {
             let text = format!("{source} (use `-` to read standard input)");
             InputError::Read { path: path.to_owned(), source: io::Error::new(source.kind(), text) }

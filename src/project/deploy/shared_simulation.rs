@@ -202,6 +202,8 @@ pub fn proposed_nodes(deploys: &[StackDeploy], workspace: &Workspace) -> Assumed
     nodes
 }
 
+/// Parses the stack of each deploy, and pairs it with what its repository shows about the nodes, such as that there is
+/// a second one. Skips the stacks that cannot be read, and those from a pipe, which can be read only once.
 fn load_with_signs<'a>(
     deploys: impl IntoIterator<Item = &'a StackDeploy>,
     workspace: &Workspace,

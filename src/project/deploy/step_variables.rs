@@ -40,10 +40,12 @@ pub(super) struct VariableUsage {
 }
 
 impl DeployInputs {
-    /// Returns the variables of the steps that deploy the services of a `stack` with these `keys`.
+    /// Returns where the script of `diff --script` gets the variables of a `stack` from, and which are missing. `keys`
+    /// are the services that the steps of that script deploy.
     pub fn step_variables(&self, stack: &Stack, keys: &BTreeSet<&str>) -> StepVariables {
         let shell = variables::of_process();
         let mut listed = self.deploy.source.listed_variables.clone();
+        // Of the `variables` in the settings, keep those that a shell can set and that nothing overrides.
         listed.retain(|name, value| {
             is_shell_identifier(name)
                 && !shell.contains_key(name)
@@ -82,18 +84,22 @@ impl DeployInputs {
     }
 }
 
-/// Returns how a `stack` uses each variable that a shell can set. `is_deployed` tests the key of a service.
+/// Returns how a `stack` uses each variable that a shell can set, summed up over all its uses. `is_deployed` tells by
+/// the key of a service whether that service is deployed.
 pub(super) fn variable_usages(
     stack: &Stack,
     is_deployed: impl Fn(&str) -> bool,
 ) -> BTreeMap<&str, VariableUsage> {
     let mut uses = Vec::new();
     for used in &stack.variables {
+        // A value is *sent* if it reaches the swarm. Swarm ignores `build` and the top-level `x-` keys.
         let is_sent = match &used.path[..] {
             [section, _, setting, ..] if section == "services" && setting == "build" => continue,
             [section, key, ..] if section == "services" => is_deployed(key),
             path => !path.first().is_some_and(|it| it.starts_with("x-")),
         };
+        // The variable is part of an image, under a key such as `image` or `x-app-image`. An environment variable or a
+        // label of that name is no image.
         let is_tag = used.path.last().is_some_and(|it| it == "image" || it.ends_with("-image"))
             && !used.path.iter().any(|it| it == "environment" || it == "labels");
         uses.push((

@@ -36,7 +36,8 @@ pub enum SuppliedInput {
 }
 
 impl SuppliedInput {
-    /// Returns the input whose absence would explain an error or a warning. There is none for a typo.
+    /// Returns the kind of input with which the real deploy might resolve an error or a warning, such as a variable for
+    /// `${TAG}` that only CI sets. Returns `None` for a typo, which no input would correct.
     pub fn that_resolves(finding: &Finding, sources: &Sources) -> Option<Self> {
         let rule = finding.rule;
         if finding.severity < Severity::Warning {
@@ -52,6 +53,7 @@ impl SuppliedInput {
         match rule {
             _ if finding.has_spelling_fix() => None,
             id::MERGE_TAG_IGNORED => Some(Self::ComposeMerge),
+            // A further `-c` file can add an image, or declare a network, volume, secret or config.
             id::IMAGE_MISSING => Some(Self::StackFile),
             _ if id::UNDECLARED_IN_SECTION.iter().any(|(it, _)| *it == rule) => {
                 Some(Self::StackFile)
@@ -76,15 +78,18 @@ impl SuppliedInput {
         }
     }
 
-    /// Returns that command. An override comes after its base.
+    /// Returns the `swarm-plan add` command with which the user can state that the `deploy` supplies this input.
     pub fn add_command(self, deploy: &StackDeploy) -> SuggestedCommand {
         let source = &deploy.source;
+        // A name that was only derived from a path may be wrong, so it is not suggested.
         let name = source.name.as_deref().filter(|_| !deploy.is_name_inferred());
         match &source.files[..] {
+            // The settings already list the stack, so the command extends that entry.
             _ if matches!(source.origin, Some(Origin::Settings { .. })) => {
                 deploy.command_for_entry().arguments(name)
             }
-            // With placeholders, a file cannot be parsed, and only seems to lack images.
+            // A single file may be an override, whose base then comes first in the command. That doesn't apply to a
+            // file with placeholders, which cannot be parsed, and only seems to lack images.
             [file] if self != Self::Placeholder => {
                 let known = if self == Self::StackFile {
                     Completeness::LacksPart
@@ -99,7 +104,11 @@ impl SuppliedInput {
 }
 
 impl StackDeploy {
-    /// Returns the command that states the tool of a listed stack, if that would make an error of one of its `findings`.
+    /// Returns a `swarm-plan add --deployed-with …` command if it would turn one of the warnings among the `findings`
+    /// into an error.
+    ///
+    /// An error is lowered to a warning if the deploy might change the files before Docker gets them. For some stacks
+    /// in the settings (`is_settled_by_tool`), stating the deploy tool removes that doubt.
     pub fn command_to_raise<'f>(
         &self,
         mut findings: impl Iterator<Item = &'f Finding>,
@@ -107,7 +116,9 @@ impl StackDeploy {
         let source = &self.source;
         let deployment = source.unknown.deployment.as_ref().map(UnknownDeployment::reason);
         let is_doubt = |assumption: &Assumption| match assumption {
+            // A program gets the files before Docker does.
             Assumption::NotRepairedBy(_) => true,
+            // This assumption can have other reasons too. Only a doubt about how the stack is deployed counts.
             Assumption::WholeStack { reason, .. } => Some(reason) == deployment.as_ref(),
             _ => false,
         };
@@ -130,8 +141,10 @@ impl StackDeploy {
     }
 }
 
-/// Returns narrow patterns for the setting `placeholders`, for the text that an error touches.
+/// Returns patterns for the setting `placeholders` that cover the template syntax on the line of an error, such as
+/// `{{ tag }}` or `<%...%>`. They are as narrow as possible, and empty if the line has no such syntax.
 pub fn placeholder_patterns(finding: &Finding, sources: &Sources) -> Vec<String> {
+    // A rule about what Docker refuses counts at any severity, since a doubt can have lowered its error.
     if finding.severity < Severity::Error && !rules::is_refusal(finding.rule, Severity::Error) {
         return Vec::new();
     }
@@ -153,11 +166,13 @@ pub fn placeholder_patterns(finding: &Finding, sources: &Sources) -> Vec<String>
             patterns.push(format!("{open}...{close}"));
         }
     }
+    // Where a number belongs, a bare word can be a placeholder too, as in `replicas: COUNT` or `"HTTP_PORT:80"`.
     if patterns.is_empty()
         && id::INVALID_NUMBERS.contains(&finding.rule)
         && expects_number(finding.rule, line)
     {
         let words = value.split([':', '/', '"', '\'']);
+        // A word such as `512MIB` is meant as a value, and text with `$`, `{` or a space is no bare word.
         let names = words.filter(|it| looks_like_mark(it) && !it.starts_with(char::is_numeric));
         patterns.extend(names.filter(|it| !it.contains(['$', '{', ' '])).map(str::to_owned));
     }
@@ -181,6 +196,7 @@ pub fn uppercase_markers(finding: &Finding, sources: &Sources) -> Vec<String> {
 
     let before = &text[..finding.span.start()];
     let line_start = before.rsplit('\n').next().unwrap_or_default();
+    // Capabilities are real values in upper case, as in `cap_add: NET_ADMIN`.
     if line_start.contains("cap_") {
         return Vec::new();
     }
@@ -189,6 +205,7 @@ pub fn uppercase_markers(finding: &Finding, sources: &Sources) -> Vec<String> {
     let mut start = 0;
     for word in touched.split(|it: char| !it.is_ascii_alphanumeric() && it != '_') {
         let (before, after) = (&touched[..start], &touched[start + word.len()..]);
+        // Move past the word and the separator that follows it.
         start += word.len() + after.chars().next().map_or(0, char::len_utf8);
 
         let is_variable = before.ends_with('$') || before.ends_with("${") || after.starts_with('=');

@@ -82,7 +82,10 @@ pub struct LiveSwarm {
 }
 
 impl LiveSwarm {
-    /// A swarm whose findings quote the inventory that `nodes export` would write.
+    /// Creates a live swarm from the nodes that the manager at the address `source` has `reported`.
+    ///
+    /// A finding about a node needs a text to quote, so the nodes are rendered as the inventory that `nodes export`
+    /// would write.
     pub fn as_inventory(
         reported: ParsedNodes,
         source: &str,

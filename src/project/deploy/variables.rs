@@ -116,6 +116,8 @@ fn unknown_inputs(deploy: &StackDeploy) -> UnknownDeployInputs {
     let mut unknown = if deploy.options.strict {
         UnknownDeployInputs {
             is_strict: true,
+            // These two are known facts rather than doubts: a program such as `envsubst` replaces the variables, and a
+            // stack with another name reads the same files.
             is_substituted: deploy.source.unknown.is_substituted,
             is_reused: deploy.source.unknown.is_reused,
             ..UnknownDeployInputs::default()
@@ -123,6 +125,7 @@ fn unknown_inputs(deploy: &StackDeploy) -> UnknownDeployInputs {
     } else {
         deploy.source.unknown.clone()
     };
+    // This machine says nothing about the variables of a deploy that ran elsewhere, even in strict mode.
     unknown.variables |= deploy.options.is_deployed_elsewhere;
     // In both modes, rules need to know whether the stack's name was stated or derived from a path.
     let is_name_guessed = deploy.source.unknown.name;
@@ -145,7 +148,8 @@ fn without_truncated_secrets(
     whole.map(|(name, value)| (name.clone(), value.clone())).collect()
 }
 
-/// Adds the placeholders and the program that the settings name for the stack `files`.
+/// Applies the settings `placeholders` and `rewritten-by`, which say how the stack `files` are edited before Docker
+/// gets them. Text that matches a placeholder, such as `__TAG__`, is recorded as unknown.
 pub(super) fn with_rendering(
     environment: Environment,
     rendering: &RenderingSettings,
@@ -156,6 +160,7 @@ pub(super) fn with_rendering(
     }
 
     let mut unknown = UnknownDeployInputs::clone(environment.unknown());
+    // `steps` are the programs that may change the files. Findings name the first, so the user's own goes there.
     unknown.steps.splice(0..0, rendering.rewritten_by.clone());
     for (_, file) in files.all() {
         let marks = rendering.marks_in(&file.text);
@@ -165,14 +170,15 @@ pub(super) fn with_rendering(
     environment.with_unknown(unknown)
 }
 
-/// Adds the placeholders of those stack files whose names say that they are templates. Docker never reads such a file
-/// as it is, even if the user names it.
+/// Records the `{{ … }}` placeholders as unknown in those stack `files` that are named like a template, such as
+/// `stack.yml.j2`. Docker never reads such a file as it is, even if the user names it.
 pub(super) fn with_templates(
     environment: Environment,
     deploy: &StackDeploy,
     files: &Sources,
 ) -> Environment {
-    // Discovery has already found those of the stacks that it knows.
+    // `variables` is set for a stack that the search of the repository has found, and that search has already recorded
+    // its placeholders. It need not have done so for a stack that only the settings list.
     if environment.unknown().variables && !deploy.is_only_listed() {
         return environment;
     }
@@ -349,7 +355,8 @@ impl VariableOrigins for DeployInputs {
         self.loading_deploy().all_env_files().collect()
     }
 
-    /// Applies the same precedence as [`merge_variables`].
+    /// Returns the file and the line that give each variable its value, for those that come from env files. A later
+    /// source overrides an earlier one, in the same order as in [`merge_variables`].
     fn env_file_locations(&self) -> BTreeMap<String, EnvFileLocation> {
         let deploy = self.loading_deploy();
         let mut locations = BTreeMap::new();
@@ -360,7 +367,9 @@ impl VariableOrigins for DeployInputs {
             let assignments = self.assignments_in(&deploy.source.root.join(&file.path)).into_iter();
             locations.extend(assignments.filter(|(name, _)| comes_from(file, name, deploy)));
         }
+        // A value that the script sets itself, as in `export TAG=1.4`, overrides the files that it loads.
         locations.retain(|name, _| !deploy.source.method.variables.contains_key(name));
+        // The files that the user names, as with `--env-file`, override the script.
         for path in &deploy.source.env_files {
             locations.extend(self.assignments_in(path));
         }

@@ -19,7 +19,9 @@ pub struct StackReads {
 }
 
 impl StackReads {
-    /// Prepares a stack as its report does. The memory of the workspace must not have it yet.
+    /// Loads and prepares a stack as a check does, and records which files that accesses. No findings are computed.
+    ///
+    /// The parse cache of the `workspace` must not have the stack yet, or the reads that loading makes would be missed.
     pub fn of(deploy: &StackDeploy, workspace: &Workspace) -> Self {
         let files = Arc::new(RecordingFiles::new(Arc::clone(&workspace.files)));
 
@@ -28,6 +30,7 @@ impl StackReads {
                 .inspect_err(|error| error.log("the list of a stack's inputs is incomplete"))
                 .ok();
         let stack = loaded.map(|LoadedStack { inputs, mut sources, stack }| {
+            // `prepare` takes the stack out of the mutex instead of parsing it again.
             let stack = Mutex::new(Some(stack));
             let depth = PreparationDepth::Surroundings;
             let context = DeployContext { loaded: Some(&stack), depth, ..inputs.context() };

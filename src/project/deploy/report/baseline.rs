@@ -207,7 +207,8 @@ impl Baseline {
         refusal_count
     }
 
-    /// Returns the findings that have subjects. One can have moved if its file is gone, or belongs to `stacks`.
+    /// Prepares the findings of this baseline for matching with today's findings of `stacks`. There is one entry for
+    /// each *subject* of a finding, which identifies what it is about. Findings without subjects are left out.
     fn tally(&self, stacks: &[StackReport]) -> FindingTally<'_> {
         let checked: BTreeSet<_> = stacks
             .iter()
@@ -216,6 +217,8 @@ impl Baseline {
             .collect();
 
         let entries = self.with_subjects.iter().flat_map(|(saved, severity)| {
+            // A finding can count as moved to another file only if its own file is checked too, or is gone. Otherwise
+            // it may still be where it was.
             let can_leave =
                 checked.contains(&saved.path) || self.missing_files.contains(&saved.path);
             let identities = saved.subjects.iter().flatten().filter_map(SavedSubject::identity);

@@ -52,7 +52,8 @@ fn hide_comments(settings: SourceId, sources: &Sources) {
     stream::add_located(sources, &hidden);
 }
 
-/// Returns the entries in the settings of the `chosen` stacks that match no service of those or of the `others`.
+/// Returns the `min-available` entries in the settings of the `chosen` stacks that match no service, neither of those
+/// stacks nor of the `others` in the repository.
 pub fn unmatched<'a>(
     chosen: &'a [StackDeploy],
     others: &[StackDeploy],
@@ -62,6 +63,7 @@ pub fn unmatched<'a>(
     let mut seen = BTreeSet::new();
     for deploy in chosen {
         let Some(settings) = deploy.options.settings.as_deref() else { continue };
+        // Several stacks can share a settings file.
         if seen.insert(&settings.path) {
             let keys = settings.settings.plan.required_services.iter();
             entries.extend(keys.map(|key| UnmatchedRequirement {
@@ -78,6 +80,7 @@ pub fn unmatched<'a>(
 
     let names: Option<Vec<_>> =
         chosen.iter().chain(others).map(|it| service_names(it, workspace)).collect();
+    // If the services of any stack are unknown, each entry might match one of them.
     let Some(names) = names else { return Vec::new() };
     entries.retain(|entry| !names.iter().any(|it| it.contains(entry.key)));
     entries
@@ -115,7 +118,8 @@ impl StacksToCheck {
         unmatched(&self.chosen, &self.others, &self.workspace)
     }
 
-    /// Adds a warning about each unmatched entry to the report of the first stack that has its settings.
+    /// Adds a warning about each `min-available` entry that matches no service. A settings file has no report of its
+    /// own, so the warning goes to that of the first stack to which the file applies.
     pub fn report_unmatched_requirements(&self, report: &mut RepositoryReport) {
         for entry in self.unmatched_requirements() {
             let path = &entry.settings.path;
@@ -128,6 +132,7 @@ impl StacksToCheck {
 
             let judged = entry.finding(&mut stack.sources);
             stack.findings.extend(judged.map(|it| it.listed_under(&stack.label)));
+            // A baseline may accept the new warning.
             report.settle(&self.baselines);
         }
     }

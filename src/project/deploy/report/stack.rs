@@ -158,7 +158,8 @@ fn image_names(stack: &Stack) -> BTreeMap<String, String> {
     names.collect()
 }
 
-/// Returns the gap for a finding whose level rests on an assumption about the number of nodes.
+/// Returns an entry for the report's "Not checked" list if the severity of a finding rests on an assumed number of
+/// nodes, such as `one node` for a stack without an inventory.
 fn assumed_nodes_gap(finding: &Finding, sources: &Sources) -> Option<Gap> {
     let assumed = finding.assumptions.iter().find_map(|it| match it {
         Assumption::MoreNodes(assumed) => Some(*assumed),
@@ -170,6 +171,7 @@ fn assumed_nodes_gap(finding: &Finding, sources: &Sources) -> Option<Gap> {
     let name = format!("{} at {}:{line}", finding.rule, source.name);
 
     Some(match &finding.service {
+        // Here, a further node could separate a service from its data, so the entry says that and is not minor.
         Some(service) if finding.rule == swarm_plan_lint::rules::id::LOCAL_VOLUME_UNPINNED => {
             let service = service.escape_debug();
             let cause = format!(

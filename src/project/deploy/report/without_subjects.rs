@@ -45,22 +45,26 @@ const BY_LOCATION: &[Matcher] = &[
     |it| MatchKey { line: it.range.start.line, ..it.match_key() },
 ];
 
-/// Returns whether one of the `saved` findings accepts each of those that are `found` today. Each accepts at most one.
+/// Returns, for each finding that is `found` today, whether it matches one of those `saved` in a baseline. Each saved
+/// finding matches at most one.
 pub(super) fn accepted(saved: &[SavedFinding], found: &[SavedFinding]) -> Vec<bool> {
     let mut accepted = vec![false; found.len()];
+    // The key is the YAML path of a finding. Those that were saved without one are matched by their location.
     let (with_key, without): (Vec<_>, Vec<_>) = saved.iter().partition(|it| it.key.is_some());
 
     for (mut saved, matchers) in [(with_key, BY_KEY), (without, BY_LOCATION)] {
+        // Each matcher picks the fields that must be equal. The strictest comes first, and each later one gets the
+        // findings that are still unmatched.
         for matcher in matchers {
             let mut left: BTreeMap<MatchKey, Vec<&SavedFinding>> = BTreeMap::new();
-            for it in saved.drain(..) {
-                left.entry(matcher(it)).or_default().push(it);
+            for finding in saved.drain(..) {
+                left.entry(matcher(finding)).or_default().push(finding);
             }
 
-            for (it, accepted) in
+            for (finding, accepted) in
                 found.iter().zip(&mut accepted).filter(|(_, accepted)| !**accepted)
             {
-                *accepted = left.get_mut(&matcher(it)).and_then(Vec::pop).is_some();
+                *accepted = left.get_mut(&matcher(finding)).and_then(Vec::pop).is_some();
             }
             saved.extend(left.into_values().flatten());
         }
