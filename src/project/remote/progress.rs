@@ -23,7 +23,8 @@ pub struct TransientProgressBar {
 }
 
 impl TransientProgressBar {
-    /// Starts a bar for `total` steps; 0 if their number is not known yet.
+    /// Starts a bar for `total` steps, or for 0 if their number is not known yet. It only appears after a delay, so
+    /// that a short run shows none.
     pub fn new(label: &'static str, total: usize, is_hidden: bool) -> Self {
         // This target draws nothing if standard error is not a terminal.
         let target =
@@ -32,6 +33,7 @@ impl TransientProgressBar {
             .with_finish(ProgressFinish::AndClear);
         let label = Arc::new(Mutex::new(label));
 
+        // `{late}` is our own template key. `draw` fills it with the whole line, or with nothing during the delay.
         if let (false, Ok(style)) = (bar.is_hidden(), ProgressStyle::with_template("{late}")) {
             let label = Arc::clone(&label);
             let draw = move |state: &ProgressState, out: &mut dyn Write| {

@@ -25,7 +25,10 @@ pub(super) struct EngineHttpClient<'a> {
 }
 
 impl<'a> EngineHttpClient<'a> {
+    /// Creates a client for the Engine at `target`, whose requests must finish by the deadline of `clock`.
     pub(super) fn new(target: &'a Target, clock: RequestDeadline) -> Self {
+        // Callers interpret every status themselves. Requests go only to the target, so ureq must not follow a
+        // redirect, or take a proxy from the environment.
         let config = Agent::config_builder()
             .user_agent(concat!("swarm-plan/", env!("CARGO_PKG_VERSION")))
             .accept("application/json")
@@ -64,13 +67,14 @@ impl<'a> EngineHttpClient<'a> {
         self.get_with(path, None)
     }
 
-    /// Like [`Self::get`], but with the name and the value of a further header.
+    /// Requests a path of the API, with an optional further `header` as a name and a value.
     pub(super) fn get_with(
         &self,
         path: &str,
         header: Option<(&str, &str)>,
     ) -> Result<EngineResponse, Error> {
         let answer = match self.send(path, header) {
+            // The server has closed the connection that was kept from an earlier request. Retry once on a new one.
             Err(ureq::Error::Other(cause))
                 if matches!(cause.downcast_ref(), Some(NoResponse::ClosedWhileIdle)) =>
             {

@@ -237,7 +237,8 @@ impl EngineClient<'_> {
         self.filtered(name, "", keep)
     }
 
-    /// Like `list`, but with a query such as `?filters=…`.
+    /// Requests the list `name`, such as `tasks`, with a `query` such as `?filters=…`, and reduces each item to the
+    /// fields in `keep`. If access is denied, records the list as unreadable and returns `None`.
     fn filtered(
         &mut self,
         name: &'static str,
@@ -261,6 +262,7 @@ impl EngineClient<'_> {
 
     /// Adds the networks that services use but `GET /networks` omits, such as `host`.
     fn other_networks(&mut self, snapshot: &mut Snapshot) -> Result<(), Error> {
+        // The list is `None` if access to the networks is denied.
         let Some(networks) = &mut snapshot.networks else { return Ok(()) };
         let attachments = snapshot
             .services
@@ -270,6 +272,7 @@ impl EngineClient<'_> {
         let ids = attachments.flatten().filter_map(|it| it.get("Target")?.as_str());
 
         let is_listed = |id: &str| networks.iter().any(|it| it["Id"] == id || it["Name"] == id);
+        // A target becomes part of a URL below, so it must not have characters such as `/` or `?`.
         let is_id = |target: &&str| target.bytes().all(|byte| byte.is_ascii_alphanumeric());
         let mut wanted: Vec<&str> = ids.filter(is_id).filter(|it| !is_listed(it)).collect();
         wanted.sort_unstable();

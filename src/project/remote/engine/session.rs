@@ -66,7 +66,8 @@ impl<'a> Session<'a> {
         self.deadline = deadline;
     }
 
-    /// Lists the volumes with their `ClusterVolume`. Returns `None` if access is forbidden.
+    /// Lists the volumes, each reduced to its field `ClusterVolume`, which only CSI volumes have. Returns `None` if
+    /// access is forbidden. A server that lacks the endpoint counts as having no volumes.
     pub fn cluster_volumes(&mut self) -> Result<Option<Vec<Value>>, Error> {
         static VOLUMES: JsonSelection = JsonSelection::Of(&[(
             "Volumes",

@@ -103,10 +103,15 @@ impl Transport for EngineStream {
         written.map_err(|it| if is_timeout(&it) { it.into() } else { self.closed_early().into() })
     }
 
+    /// Moves the next bytes of the response into ureq's input buffer, and returns whether there were any. `unread`
+    /// keeps the part of a chunk that doesn't fit.
     fn await_input(&mut self, timeout: NextTimeout) -> Result<bool, ureq::Error> {
         if self.unread.is_empty() {
             let chunk = inside(&mut self.connection).read(deadline(timeout));
+            // An empty chunk is the end of the stream. Any error other than a timeout counts as that too.
             let is_closed = chunk.as_ref().map_or_else(|it| !is_timeout(it), Vec::is_empty);
+            // An end before the first byte of the response gets its own error, so that the caller can retry, or show
+            // what the Docker CLI has printed.
             if is_closed && self.awaits_response {
                 return Err(self.closed_early().into());
             }

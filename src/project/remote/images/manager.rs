@@ -36,18 +36,22 @@ impl ManagerLookups {
         }
     }
 
-    /// Returns the manager's answer for each image that `--resolve-image` selects.
+    /// Asks the manager about each image that the deploy would look up, given its `--resolve-image`. Returns the
+    /// answers by image name.
     pub(super) fn ask(&self, request: ImageLookupRequest) -> BTreeMap<String, ImageFacts> {
         let services = request.stack.services.iter();
         let selected =
             services.filter(|it| is_resolved(it, request.name, request.flags, &self.running));
+        // An image name that contains a confidential value must not be sent anywhere.
         let names = selected.filter_map(|it| public_name(it, request.confidential));
         let names = names.map(str::to_owned).collect();
 
+        // A registry can answer differently with a login, so each kind of request has its own cache.
         let sends_login = request.flags.with_registry_auth == Some(true);
         let results = if sends_login { &self.with_login } else { &self.without_login };
         let workers = ImageResolver::max_connections(&self.target);
         results.get(names, workers, request.quiet, |resolver: &mut Option<ImageResolver>, name| {
+            // The closure runs for each image that is not cached. A worker thread connects on first use.
             if resolver.is_none() {
                 *resolver = ImageResolver::open(&self.target).ok();
             }

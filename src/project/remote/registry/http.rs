@@ -172,12 +172,15 @@ impl RegistryTransport {
         Err(RegistryError::Invalid)
     }
 
+    /// Returns the HTTP clients and the state for the host and port of `url`, and creates them on first use. Each host
+    /// has its own, because its certificates and its proxy can differ from those of others.
     fn host(&self, url: &Uri) -> Arc<Host> {
         let authority = url.authority().map_or("", http::uri::Authority::as_str);
         let mut hosts = self.hosts.lock().unwrap_or_else(PoisonError::into_inner);
         let host = hosts.entry(authority.to_owned()).or_insert_with(|| {
             let tls = TlsConnector::new(&self.directories, authority);
             let agent = |scheme| {
+                // Through a proxy, `localhost` would be the proxy's machine instead of this one.
                 let proxy = if is_loopback(url) { None } else { proxy::select(scheme, authority)? };
                 Ok(agent(tls.clone()?, proxy))
             };
@@ -286,6 +289,7 @@ fn exchange(
     })
 }
 
+/// Converts an error of the HTTP client to the cause that is shown to the user.
 fn failure(error: &ureq::Error) -> RegistryError {
     use ureq::Error;
     let tls = |error: &rustls::Error| match error {
@@ -296,6 +300,7 @@ fn failure(error: &ureq::Error) -> RegistryError {
         Error::Timeout(_) => RegistryError::Timeout,
         Error::Rustls(error) => tls(error),
         Error::Tls(_) => RegistryError::Tls,
+        // rustls wraps a failed handshake in an I/O error. Any other I/O error is one of the network.
         Error::Io(error) => {
             error.get_ref().and_then(|it| it.downcast_ref()).map_or(RegistryError::Unreachable, tls)
         }

@@ -128,12 +128,14 @@ impl<'a> ImageRepository<'a> {
         Ok(true)
     }
 
-    /// Asks with `HEAD`, which Docker Hub does not count as a pull.
+    /// Returns the digest of the manifest at `path`, such as `manifests/1.27`. It first asks with `HEAD`, which Docker
+    /// Hub does not count as a pull, and only downloads the manifest if that gives no answer.
     fn digest(&mut self, path: &str) -> Result<String, RegistryError> {
         let head = self.send(path, true)?;
-        match (head.status, head.digest.filter(|it| digits(it).is_some())) {
+        let well_formed_digest = head.digest.filter(|it| digits(it).is_some());
+        match (head.status, well_formed_digest) {
             (200, Some(digest)) => return Ok(digest),
-            // Old registries omit the digest, and only a body has the code of an error.
+            // Old registries omit the digest, only the body of a 404 says what is missing, and 405 rejects `HEAD`.
             (200 | 404 | 405, _) => {}
             (status, _) => return Err(self.failure(status)),
         }
@@ -203,7 +205,8 @@ impl<'a> ImageRepository<'a> {
         Ok(response)
     }
 
-    /// Repeats a request that was redirected to another registry, with an anonymous token of that one.
+    /// Handles the `response` of another host to which the registry has redirected a `request`. If that host asks for a
+    /// token, the request is repeated with an anonymous one, because the user's login must not go there.
     fn follow(
         &self,
         mut response: RegistryResponse,
@@ -218,6 +221,7 @@ impl<'a> ImageRepository<'a> {
             response = transport.send(response.url, request)?;
         }
         match response.status {
+            // The caller would take these for a private image, but another host's refusal doesn't show that.
             status @ (401 | 403) => Err(RegistryError::Status(status)),
             _ => Ok(response),
         }

@@ -24,7 +24,10 @@ use crate::remote::registry::trust::{CertificateVerifier, PROVIDER};
 pub(super) struct TlsConnector(Arc<ClientConfig>);
 
 impl TlsConnector {
-    /// Reads `certs.d/AUTHORITY` in each of Docker's directories.
+    /// Configures TLS for the registry at `authority`, its host and port, from the files in `certs.d/AUTHORITY` in each
+    /// of Docker's `directories`.
+    ///
+    /// As for Docker, a `*.crt` file has certificates to trust, and a `*.cert` file is a client certificate.
     pub(super) fn new(directories: &[PathBuf], authority: &str) -> Result<Self, RegistryError> {
         let entries =
             directories.iter().flat_map(|it| fs::read_dir(it.join("certs.d").join(authority)));
@@ -37,6 +40,8 @@ impl TlsConnector {
         };
 
         let installed = with_extension("crt").flat_map(|it| certificates(it)).collect();
+        // rustls calls any custom verifier `dangerous`. Ours checks against the `installed` certificates, and then
+        // against those of the system.
         let builder = ClientConfig::builder_with_provider(Arc::clone(&PROVIDER))
             .with_safe_default_protocol_versions()
             .map_err(|_| RegistryError::Tls)?
@@ -65,13 +70,16 @@ fn client_certificate(path: &Path) -> Option<CertifiedKey> {
 impl<In: Transport> Connector<In> for TlsConnector {
     type Out = Either<In, TlsTransport>;
 
+    /// Performs the TLS handshake on the `chained` connection, which an earlier connector has opened. A connection for
+    /// plain HTTP is returned as it is.
     fn connect(
         &self,
         details: &ConnectionDetails,
         chained: Option<In>,
     ) -> Result<Option<Self::Out>, ureq::Error> {
         let Some(plain) = chained else { return Ok(None) };
-        // A tunnel through an HTTPS proxy has TLS to the proxy, and still needs it to the registry.
+        // The URL decides, and not whether `plain` already has TLS: a tunnel through an HTTPS proxy has TLS to the
+        // proxy, and still needs it to the registry.
         if !details.needs_tls() {
             return Ok(Some(Either::A(plain)));
         }
