@@ -14,6 +14,7 @@ pub struct DeployedNames {
 }
 
 impl DeployedNames {
+    /// Collects the names of a repository's `stacks`, from which it is decided whether a running stack was renamed.
     /// `facts` has an item for each of the `stacks`.
     pub fn of(stacks: &[StackDefinition], facts: &[DeployFacts]) -> Self {
         let deployed =
@@ -23,6 +24,8 @@ impl DeployedNames {
             return Self::default();
         }
 
+        // With `docker stack deploy -c stack.yml "$NAME"`, that file can run under any name. So no name of a stack with
+        // that file counts as fixed.
         let variable = deployed().filter(|(_, stack_facts)| {
             stack_facts.routes.iter().any(|route| route.has_variable_name)
         });

@@ -159,19 +159,25 @@ impl Inventories {
         None
     }
 
-    /// Searches `folder` and its ancestors, up to the repository root.
+    /// Searches `folder` and its ancestors, up to the repository root, for the nearest *inventory*: a file such as
+    /// `nodes.yml` that describes the swarm's nodes. The result is cached.
+    ///
+    /// If no file can be used, an `Err` has the nearest one that was skipped, such as the `nodes.yml` of another
+    /// program.
     fn nearest(&mut self, folder: &Path, files: &dyn Files) -> Nearest {
         if let Some(known) = self.nearest.get(folder.as_os_str()) {
             return known.clone();
         }
 
         let own = NAMES.iter().filter_map(|it| classify(folder.join(it), files));
+        // Of `nodes.yml` and `nodes.yaml`, prefer one that can be used.
         let mut found = own.min_by_key(Result::is_err);
         if !matches!(found, Some(Ok(_))) {
             let inspected = inspect_output_in(folder, files).map(Ok);
             let parent = folder.parent().filter(|_| !is_repository(folder, files));
             let above = parent.and_then(|it| self.nearest(it, files));
-            // A `nodes.yml` in any parent directory takes precedence over `nodes.json`.
+            // A usable file comes before a skipped one, and a `nodes.yml` in any parent directory comes before
+            // `nodes.json`, the saved output of `docker node inspect`. Among equals, the nearest wins.
             let candidates = found.into_iter().chain(inspected).chain(above);
             found = candidates.min_by_key(|candidate| {
                 (candidate.is_err(), candidate.as_ref().is_ok_and(|it| !is_named_inventory(it)))
@@ -220,20 +226,24 @@ fn has_node_table(path: &Path, files: &dyn Files) -> bool {
     })
 }
 
-/// Like [`classify`], for a file that the user passes where stack files are expected. Returns `None` if it may be one.
+/// Like [`classify`], decides whether a file is an inventory of nodes, but for one that the user passes where stack
+/// files are expected. Returns `None` if it may be a stack file.
 fn among_stacks(path: &Path, files: &dyn Files) -> Nearest {
     let bytes = files.read(path).ok()?;
     let has_key =
         |key: &str| bytes.split(|it| *it == b'\n').any(|it| it.starts_with(key.as_bytes()));
-    // An exported inventory lists services too.
-    if memchr::memmem::find(&bytes, b"services").is_some()
-        && !inventory::is_node_table(&decode_lossy(&bytes))
-        && !(has_key("nodes:") && (has_key("tasks:") || is_named_inventory(path)))
-    {
+    // The word `services` suggests a stack file, but can also occur in the output of `docker node ls`, and in an
+    // exported inventory.
+    let mentions_services = memchr::memmem::find(&bytes, b"services").is_some();
+    let is_node_table = || inventory::is_node_table(&decode_lossy(&bytes));
+    let is_exported_inventory =
+        || has_key("nodes:") && (has_key("tasks:") || is_named_inventory(path));
+    if mentions_services && !is_node_table() && !is_exported_inventory() {
         return None;
     }
 
     let (cluster, _) = inventory::read(SourceId::default(), &FileKind::Other.decode(&bytes).ok()?);
+    // A file that is not called `nodes.yml` or `nodes.yaml` only counts if it is usable and lists a node.
     classify(path.to_owned(), files)
         .filter(|it| is_named_inventory(path) || (it.is_ok() && !cluster.nodes.is_empty()))
 }

@@ -11,15 +11,20 @@ use crate::repository::discovery::base::stack_definition::StackDefinition;
 /// The env files, configs and secrets that each stack file names, as they are written.
 pub(crate) type NamedFiles = FxHashMap<String, Vec<String>>;
 
-/// Sets `is_reused` in the `facts` of each of the `stacks`.
+/// Sets `is_reused` in the `facts` of each of the `stacks` that shares a file with a stack of another name, so that no
+/// advice puts one stack's name into that file.
+///
+/// Besides the stack files, this covers the env files, configs and secrets that are `named` in them.
 pub(crate) fn record(named: &NamedFiles, stacks: &[StackDefinition], facts: &mut [DeployFacts]) {
     let inputs_of = |stack: &StackDefinition| -> Vec<String> {
+        // Docker resolves the paths in all files of a stack against the directory of the first.
         let directory = stack.files.first().map_or("", |it| path::folder(it));
         let written = stack.files.iter().filter_map(|it| named.get(it)).flatten();
         written.map(|it| path::join(directory, it)).chain(stack.files.iter().cloned()).collect()
     };
     let inputs: Vec<_> = stacks.iter().map(inputs_of).collect();
 
+    // For each file, this has the distinct names of the stacks that read it.
     let mut readers: FxHashMap<&String, BTreeSet<&Option<String>>> = FxHashMap::default();
     for (stack, files) in stacks.iter().zip(&inputs) {
         for file in files {

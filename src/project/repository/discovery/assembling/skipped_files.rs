@@ -28,12 +28,14 @@ impl SkippedFile {
 }
 
 impl Project {
-    /// Returns the skipped files, with paths relative to the root.
+    /// Returns the files that resemble a stack file but are not checked, with paths relative to the root. The `weight`
+    /// of each says how likely a deploy is to use it anyway.
     pub fn skipped(&self) -> impl Iterator<Item = SkippedFile> {
         // The only stack of a repository can have a misleading path, such as `tests/servers/reports.yml`.
         let has_no_stack = self.stacks.is_empty() && self.is_whole();
 
         self.left_out.iter().map(move |ExcludedStackFile { path, reason }| {
+            // A *local twin* is a `compose.yml` that builds the services of the stack beside it, for development.
             let is_local_twin = self.local_twins.contains(path);
             let is_ruled_out = *reason == Reason::Excluded || is_local_twin;
             let has_swarm_keys = !is_ruled_out && self.with_swarm_keys.contains(path);
@@ -42,6 +44,7 @@ impl Project {
                 _ if has_swarm_keys && has_no_stack => GapWeight::Usual,
                 _ => GapWeight::Minor,
             };
+            // With `discover = false`, the settings should list every stack, so this one may have been forgotten.
             let is_unlisted = weight != GapWeight::Minor && self.declarations.are_complete_at(path);
             SkippedFile {
                 path: path.clone(),

@@ -48,15 +48,18 @@ fn last_slash(path: &str) -> Option<usize> {
 
 /// Resolves `path` against `folder`, removing `.`, empty components and `..` if possible.
 pub(crate) fn join(folder: &str, path: &str) -> String {
-    // `~~` is no home directory, but the sign of some tools for the root of a project.
+    // A path that starts with `/` or `~` doesn't depend on `folder`. `~~` is no home directory, but the sign of some
+    // tools for the root of a project.
     let start = if path.starts_with(['/', '~']) && !path.starts_with("~~") { "" } else { folder };
-    let is_absolute = if start.is_empty() { path } else { start };
-    let is_absolute = is_absolute.starts_with('/') && !is_absolute.starts_with(ROOT);
+    let leading = if start.is_empty() { path } else { start };
+    // `ROOT`, which is `//`, stands for the root of the repository, so the result is then relative to that.
+    let is_absolute = leading.starts_with('/') && !leading.starts_with(ROOT);
 
     let mut joined = String::with_capacity(start.len() + path.len() + 1);
     for part in start.split('/').chain(path.split('/')) {
         match part {
             "" | "." => {}
+            // A `..` removes the previous component. If there is none to remove, it stays, as in `../a.yml`.
             ".." if !matches!(name(&joined), "" | "..") => {
                 joined.truncate(last_slash(&joined).unwrap_or(0));
             }

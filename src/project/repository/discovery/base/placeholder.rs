@@ -71,7 +71,9 @@ fn first_placeholder(text: &str) -> Option<usize> {
     Some(start + text[start..].find([VARIABLE, CONTENT, STREAM])?)
 }
 
-/// Splits a string into its known and unknown parts.
+/// Splits a string into its known parts, and the *placeholders* for values that are unknown until the deploy.
+///
+/// A placeholder starts with a private-use character that gives its kind, such as [`VARIABLE`], and ends with [`END`].
 pub(crate) fn parts(text: &str) -> Vec<StringPart<'_>> {
     let mut parts = Vec::new();
     let mut rest = text;
@@ -81,6 +83,7 @@ pub(crate) fn parts(text: &str) -> Vec<StringPart<'_>> {
         }
 
         let kind = rest[start..].chars().next();
+        // The opening characters of all kinds have the same length.
         let inner = &rest[start + VARIABLE.len_utf8()..];
         let end = inner.find(END).unwrap_or(inner.len());
         parts.push(unknown_part(kind, &inner[..end]));
@@ -126,10 +129,14 @@ pub(crate) fn display_with_wildcards(text: &str) -> String {
     parts.collect()
 }
 
-/// Renumbers the placeholders of positional arguments: `$2` becomes `$1`, and `$1` becomes `$shifted1`.
+/// Renumbers the placeholders of positional arguments in a string, as the shell's `shift` does: `$2` becomes `$1`.
+///
+/// The dropped `$1` becomes `$shifted1`, and `$shifted2` after the next `shift`, so that it is not confused with
+/// another argument.
 pub(crate) fn after_shift(text: &str) -> String {
     const DROPPED: &str = "shifted";
 
+    // `VARIABLE` opens a placeholder, so each piece after the first starts with the name of a variable.
     let mut pieces = text.split(VARIABLE);
     let mut shifted = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {
@@ -155,7 +162,8 @@ pub(crate) fn bind(text: &str, values: &[(String, String)]) -> String {
     resolve(text, |name| values.iter().find(|(key, _)| key == name).map(|(_, value)| value.clone()))
 }
 
-/// Replaces each variable for which `value` returns a result.
+/// Fills in the placeholders of the variables for which `value` returns a result. All other unknown parts of the string
+/// are encoded again as they were.
 pub(crate) fn resolve(text: &str, value: impl Fn(&str) -> Option<String>) -> String {
     if is_known(text) {
         return text.to_owned();
@@ -164,6 +172,7 @@ pub(crate) fn resolve(text: &str, value: impl Fn(&str) -> Option<String>) -> Str
     let pieces = parts(text).into_iter().map(|it| match it {
         StringPart::Known(it) => it.to_owned(),
         StringPart::Variable(name, default) => {
+            // An empty name stands for an unknown value that is not a variable.
             let value = if name.is_empty() { None } else { value(name) };
             value.unwrap_or_else(|| variable(name, default))
         }

@@ -16,7 +16,8 @@ pub(crate) enum HostCondition {
 }
 
 impl HostCondition {
-    /// Reads the text of a `when`. Returns `None` if it doesn't certainly limit the hosts.
+    /// Reads the `when` condition of an Ansible task. Returns `None` if it doesn't certainly limit the task to one host
+    /// or to one group.
     pub(crate) fn read(condition: &str) -> Option<Self> {
         static FORMS: LazyLock<Option<[Regex; 2]>> = LazyLock::new(|| {
             let host = "(?:inventory_hostname|ansible_hostname)";
@@ -24,16 +25,20 @@ impl HostCondition {
             let group = format!(r"groups(?:\[{name}\]|\.(\w+))");
             let one = format!(r"\(?(?:{group}(?:\[0\]|\.0| *\| *first)|{name})\)?");
             Some([
+                // One host: `inventory_hostname == groups['managers'][0]` or `inventory_hostname == 'node1'`.
                 Regex::new(&format!("{host} *== *{one}|{one} *== *{host}")).ok()?,
+                // A group: `inventory_hostname in groups['managers']` or `'managers' in group_names`.
                 Regex::new(&format!("{host} +in +{group}|{name} +in +group_names")).ok()?,
             ])
         });
 
         let names_hosts = condition.contains("_hostname") || condition.contains("group_names");
+        // With `not` or `or`, the task can also run on other hosts than the condition names.
         if !names_hosts || condition.split([' ', '(', '\n']).any(|it| matches!(it, "not" | "or")) {
             return None;
         }
         let name_in = |form: &Regex| {
+            // Each spelling has its own capture group for the name, so take the first that has matched.
             let name = form.captures(condition)?.iter().skip(1).flatten().next()?;
             Some(name.as_str().to_lowercase())
         };

@@ -205,9 +205,10 @@ pub(crate) fn is_vendored(file: &str) -> bool {
     path::folder(file).split('/').any(|it| means(it, PathWordMeaning::Vendored))
 }
 
-/// Whether the path of a file shows that it is no longer in use.
+/// Whether the path of a file shows that it is out of use, as `wiki-deprecated.yml` and `archive/wiki.yml` do.
 pub fn is_retired(file: &str) -> bool {
-    // Between other words, one says what the stack does, as in `prune-unused-images`.
+    // A word such as `unused` only counts at the start or the end of a name. Between other words, it says what the
+    // stack does, as in `prune-unused-images`.
     let says_so = |own: &[String]| {
         own.first().into_iter().chain(own.last()).any(|it| means(it, PathWordMeaning::Retired))
     };
@@ -217,6 +218,7 @@ pub fn is_retired(file: &str) -> bool {
         return true;
     }
 
+    // A word such as `archive` or `legacy` only counts by itself, because `mail-archive` can be a running stack.
     path::folder(file).split('/').any(|directory| {
         let own = without_fillers(split_lowercase_words(directory));
         says_so(&own)
@@ -270,7 +272,7 @@ fn without_fillers(mut words: Vec<String>) -> Vec<String> {
     words
 }
 
-/// Whether a script is a test. Its commands deploy nothing.
+/// Whether the path of a script shows that it is a test, whose commands deploy nothing for real.
 pub(crate) fn is_test(file: &str) -> bool {
     let name = path::name(file).to_ascii_lowercase();
     let is_named = split_lowercase_words(&name)
@@ -280,6 +282,7 @@ pub(crate) fn is_test(file: &str) -> bool {
     let is_suite = |it: &str| means(it, PathWordMeaning::TestSuite) || (it == "test" && is_named);
 
     match detect_script_format(file) {
+        // For a program such as `test_deploy.py`, the name is enough. `deploy-test.sh` needs a further sign.
         Some(ScriptFormat::Code) if is_named => true,
         Some(
             ScriptFormat::Code | ScriptFormat::Shell | ScriptFormat::Make | ScriptFormat::Just,

@@ -140,6 +140,8 @@ fn is_history(stem: &str) -> bool {
     )
 }
 
+/// Whether a program is worth searching for deploy commands, because its file `name` or a directory in its `path`
+/// suggests so, as in `deploy.py` or `scripts/run.py`.
 fn may_deploy(path: &str, name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let is_tool = |directory: &str| {

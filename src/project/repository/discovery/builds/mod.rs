@@ -74,9 +74,13 @@ impl BuildCommand {
         Some(normalize_path(&world.tree.path(&path::join(folder, &context))))
     }
 
-    /// Returns `None` unless the command names the same Dockerfile from all of `folders` that have one.
+    /// Returns the Dockerfile, the stage and the build arguments of this build command.
+    ///
+    /// `folders` are the directories in which the command might run. Returns `None` unless they lead to exactly one
+    /// Dockerfile of the repository, or if the stage is unknown.
     fn recipe(&self, world: &DiscoveryFiles, folders: &[String]) -> Option<Recipe> {
         let written = self.file.clone().unwrap_or_else(|| format!("{}/Dockerfile", self.context));
+        // `settled` replaces each variable with its default, and gives `None` if a part remains unknown.
         let written = placeholder::settled(&written)?;
         let mut paths =
             folders.iter().map(|it| path::join(it, &written)).filter(|it| world.has_file(it));
@@ -89,6 +93,7 @@ impl BuildCommand {
             Some(target) => Some(placeholder::settled(target)?.into_owned()),
             None => None,
         };
+        // `--build-arg NAME` without a value takes it from the shell, so it is unknown.
         let arguments = self.arguments.iter().map(|it| match it.split_once('=') {
             Some((name, value)) => (name.to_owned(), placeholder::settled(value).map(Into::into)),
             None => (it.clone(), None),
@@ -121,7 +126,8 @@ impl BuildFacts {
         other.changed_volumes.iter().for_each(|it| add(&mut self.changed_volumes, it.clone()));
     }
 
-    /// Records a build that starts in one of `folders`. `run` is `None` for an example in a document.
+    /// Records the images of a build `command` that runs in one of `folders`. `run` identifies the script, CI job or
+    /// Make target that has the command, and is `None` for an example in a document.
     pub(super) fn build(
         &mut self,
         command: &BuildCommand,
@@ -137,6 +143,8 @@ impl BuildFacts {
             } else if let Some(run) = run
                 && !image.contains('*')
             {
+                // Unless another command pushes it, only the machine that builds has this image. A name with a `*`,
+                // which is an unknown part, is left out, because `local` is only for fixed tags.
                 add(&mut self.local, (run.to_owned(), image.clone()));
             }
             add(
@@ -248,8 +256,10 @@ impl BuildFacts {
         builds.map(|(_, image)| image.clone()).collect()
     }
 
-    /// Returns the facts for one stack.
+    /// Returns what the repository's scripts do that matters to one stack, such as the images that they build and the
+    /// networks that they create.
     pub(super) fn of_stack(&self, stack: &DeployFacts) -> Builds {
+        // A *run* is one execution of a script, CI job or Make target. `routes` has those that deploy this stack.
         let is_of_deploy = |run: &String| stack.routes.iter().any(|it| it.run == *run);
         let of_deploy = |all: &[(String, String)]| -> Vec<String> {
             all.iter().filter(|(run, _)| is_of_deploy(run)).map(|(_, name)| name.clone()).collect()

@@ -60,7 +60,8 @@ impl ObjectCommand {
     }
 }
 
-/// Returns the objects that one of the `commands` removes before a `deploy`, and that a later one creates again.
+/// Returns the secrets and configs that the `commands` remove and then create again under the same name before a
+/// `deploy`, as with `docker secret rm key; docker secret create key key.pem`.
 pub(super) fn before(deploy: &DeployRoute, commands: &[ObjectCommand]) -> Vec<RecreatedObject> {
     if !commands.iter().any(|it| matches!(it.action, ObjectAction::Remove { .. })) {
         return Vec::new();
@@ -77,6 +78,8 @@ pub(super) fn before(deploy: &DeployRoute, commands: &[ObjectCommand]) -> Vec<Re
             | ObjectAction::CreateNetworkVolume(_) => {}
             ObjectAction::Release(services) => released.extend_from_slice(services),
             ObjectAction::Remove { object, name, location } => {
+                // Docker refuses to remove an object that is in use, so note how many services have been removed or
+                // detached so far. With `run` in the key, only a creation in the same script run or CI job matches.
                 removals.insert((run, object, name), (location, released.len()));
             }
             ObjectAction::Create { object, name, files } => {

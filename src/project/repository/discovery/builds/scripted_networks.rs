@@ -19,19 +19,24 @@ pub(super) fn before(routes: &[DeployRoute], commands: &[ObjectCommand]) -> Vec<
     networks.into_values().collect()
 }
 
+/// Returns, by name, the networks that the `commands` create on the way to one `deploy` command and don't remove again.
+/// If a network is created several times, the first command counts.
 fn before_route<'a>(
     deploy: &DeployRoute,
     commands: &'a [ObjectCommand],
 ) -> BTreeMap<&'a str, ScriptedNetwork> {
     let mut networks = BTreeMap::<&str, ScriptedNetwork>::new();
+    // These are the networks that some command creates for the whole swarm, and not as a local one such as a bridge.
     let mut may_span_swarm = BTreeSet::new();
     for command in commands {
         match &command.action {
-            // Each path through a script repeats the command, and comparing its branches is slow.
+            // Skip a command that would add nothing. Each path through a script repeats the command, and comparing its
+            // branches is slow.
             ObjectAction::CreateNetwork(network)
                 if networks.contains_key(network.name.as_str())
                     && (network.is_local || may_span_swarm.contains(&network.name)) => {}
             ObjectAction::CreateNetwork(network) if command.prepares(deploy) => {
+                // A command inside an `if` or a `case` is only sure to run if the deploy is in the same branch.
                 let always_runs = command.branches.iter().all(|it| deploy.branches.contains(it));
                 let is_certain = network.is_certain && always_runs;
                 networks
@@ -46,7 +51,8 @@ fn before_route<'a>(
         }
     }
 
-    // A script that can create either kind chooses a bridge only for Compose, or as a last resort.
+    // Drop a local network that is only one of the script's options. A script that can create either kind chooses a
+    // bridge only for Compose, or as a last resort.
     networks.retain(|_, it| !it.is_local || it.is_certain || !may_span_swarm.contains(&it.name));
     networks
 }

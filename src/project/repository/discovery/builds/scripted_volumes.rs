@@ -7,8 +7,11 @@ use crate::repository::discovery::base::route::DeployRoute;
 use crate::repository::discovery::builds::recreated_objects::{ObjectAction, ObjectCommand};
 use crate::repository::discovery::shell::options;
 
-/// Returns the NFS and SMB volumes that the `commands` create on the way to one of the `routes` of a stack, and nowhere
-/// else. A command for another daemon, or in a script of its own, may be the one for the other nodes.
+/// Returns the NFS and SMB volumes that the `commands` create only on the node to which a stack is deployed. `routes`
+/// are the ways in which scripts reach that deploy.
+///
+/// A volume is left out if it is also created for another daemon or in a script of its own, because that command may be
+/// the one for the other nodes.
 pub(super) fn on_one_node(
     routes: &[DeployRoute],
     commands: &[ObjectCommand],

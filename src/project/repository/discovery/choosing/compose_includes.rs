@@ -39,7 +39,8 @@ pub(crate) fn of_commands(
     reachable_files(world, &roots)
 }
 
-/// Returns the parts of those `stacks` that were found without a command.
+/// Returns the files that are pulled in, with `extends` or `include`, by those `stacks` that were only recognized by
+/// their content or by a deploy command in their own comments. Such *parts* are not stacks of their own.
 pub(crate) fn of_guesses(
     world: &DiscoveryFiles,
     declarations: &StackDeclarations,
@@ -49,7 +50,8 @@ pub(crate) fn of_guesses(
     for found in stacks.iter().filter(|it| is_guessed(it) || it.facts.comment.is_some()) {
         let files = &found.stack.files;
         let reached = reachable_files(world, files);
-        // If two files extend each other, we keep both, because neither would be checked otherwise.
+        // If two files extend each other, we keep both, because neither would be checked otherwise. An excluded file is
+        // not checked either, so it cannot stand for its parts.
         if files.iter().any(|it| reached.contains(it) || declarations.exclude(it)) {
             continue;
         }
@@ -79,6 +81,7 @@ pub(crate) fn bases(world: &DiscoveryFiles) -> BTreeSet<String> {
 
     extended.retain(|file, keys| lacks_image(world, file, keys));
     let bases: Vec<_> = extended.into_keys().collect();
+    // What a base extends or includes is no stack either, unless it has a name such as `stack.yml`.
     let of_bases = reachable_files(world, &bases).into_iter().filter(|it| !is_called_stack(it));
     of_bases.chain(bases).collect()
 }

@@ -66,16 +66,20 @@ pub(crate) fn guessed_file(
     (facts.evidence == DeployEvidence::Resembles && is_unchanged).then_some(file)
 }
 
-/// Whether the siblings of a file are `stacks`, other than its own version for Swarm.
+/// Whether the files around `file` are `stacks`, which suggests that it is meant to be one too. A *twin* is a stack
+/// with most of the same services, and so another version of the same application.
 fn is_among_stacks(world: &DiscoveryFiles, file: &str, stacks: &[&String]) -> bool {
     let is_twin = |other: &str| has_most_services_of(world, other, file);
 
     let folder = path::folder(file);
     let mut in_folder = stacks.iter().filter(|it| path::folder(it) == folder);
+    // Next to its own `stack.yml`, a file is the version for Compose.
     if in_folder.any(|it| is_named_for_swarm(it) && is_twin(it)) {
         return false;
     }
 
+    // At the same depth, a stack counts if it has the same file name, as `blog/app.yml` does for `wiki/app.yml`, or if
+    // it is another application in the same folder or in one beside it.
     let depth = |path: &str| path.matches('/').count();
     stacks.iter().filter(|it| depth(it) == depth(file)).any(|other| {
         let is_near = path::folder(path::folder(other)) == path::folder(folder);

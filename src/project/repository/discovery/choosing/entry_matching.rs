@@ -16,7 +16,8 @@ use crate::repository::discovery::choosing::stack_declarations::StackDeclaration
 use crate::repository::discovery::reading::env_assignments::assignments;
 use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 
-/// Replaces the `stacks` to which `discover = false` applies with the `declared` ones. Their other files are left out.
+/// Applies the setting `discover = false`: where it holds, the `declared` stacks of the settings replace the `stacks`
+/// that were found by searching. The files of a replaced stack are added to `left_out`, unless the settings list them.
 pub(crate) fn replace_discovered(
     declarations: &StackDeclarations,
     mut declared: Vec<DiscoveredStack>,
@@ -31,7 +32,7 @@ pub(crate) fn replace_discovered(
     let listed: FxHashSet<_> = declared.iter().flat_map(|it| &it.stack.files).collect();
     left_out.retain(|it| !listed.contains(&it.path));
 
-    // A finding about two stacks is reported for the first, so they get the order of discovered stacks.
+    // A finding about two stacks is reported for the first, so sort these by their files, like discovered stacks.
     declared.sort_by(|one, other| one.stack.files.cmp(&other.stack.files));
     stacks.extend(declared);
 }

@@ -135,12 +135,14 @@ pub(crate) fn add(
     }
 }
 
-/// Gives a stack without a name the name and the variables of weaker evidence for the same files.
+/// Gives a `chosen` stack whose name is unknown the name and the variables of a `weaker` candidate with the same files.
+/// For example, a script deploys `stack.yml` as `"$1"`, and the README shows the name `shop`.
 fn supply_missing_name(
     chosen: &mut [DiscoveredStack],
     weaker: &StackDefinition,
     explained: &mut Explained,
 ) {
+    // `explained` has the names that other stacks have already taken.
     let Some(name) = weaker.name.as_ref().filter(|it| !explained.names.contains(*it)) else {
         return;
     };

@@ -115,7 +115,8 @@ fn is_skipped_template(file: &str, stack_file: &StackFile, context: &RepositoryC
     !is_stack || is_sample(file, stack_file, context)
 }
 
-/// Whether the content, the name or the directory of a file shows that it is a stack.
+/// Whether the content, the name or the directory of a file shows that it is a stack. *Signs* are hints of Swarm in its
+/// content, such as an overlay network or an external secret.
 fn has_enough_signs(
     world: &DiscoveryFiles,
     file: &str,
@@ -133,9 +134,10 @@ fn has_enough_signs(
         return true;
     }
 
-    // Compose accepts an external secret as long as no service uses it.
+    // An external secret or config that no service uses is a false sign, because Compose accepts it too.
     let false_signs =
         || if stack_file.has_swarm_object { unused_external_objects(world, file) } else { 0 };
+    // Counting the false signs parses the file, so the first comparison avoids that if there are too few anyway.
     stack_file.signs >= needed_signs && stack_file.signs >= needed_signs + false_signs()
 }
 
@@ -303,16 +305,20 @@ impl Guesser<'_, '_> {
         Ok(base.into_iter().chain([file.to_owned()]).collect())
     }
 
-    /// Returns the file that an overlay with `!reset` or `!override` adapts for Swarm, even if it has images itself.
+    /// If `file` is an overlay that adapts another file for Swarm with `!reset` or `!override`, returns that base, such
+    /// as `compose.yml` for `compose.swarm.yml`. The overlay may have images itself.
+    ///
+    /// `reason` is why the file would be skipped if it were judged alone, or `None` if it looks like a stack.
     fn base_of_tagged_overlay(&self, file: &str, reason: Option<&Reason>) -> Option<String> {
         let summary = self.world.stack_files.get(file)?;
+        // Compose is known to start the file, or its name has a word such as `override` or `dev`.
         let is_local = self.context.started.contains_key(file)
             || stem_words(file)
                 .iter()
                 .any(|it| it == "override" || means(it, PathWordMeaning::Local));
         let is_for_swarm = match reason {
             None => true,
-            // `build: !reset null` looks like a build.
+            // An overlay can get these reasons wrongly. For example, `build: !reset null` looks like a local build.
             Some(Reason::Override | Reason::NoSign | Reason::Development) => {
                 !is_local && (summary.signs > 0 || needs_swarm(file, summary))
             }
@@ -324,6 +330,7 @@ impl Guesser<'_, '_> {
 
         let exists = |it: &str| it != file && self.world.stack_files.contains_key(it);
         let mut defaults = DEFAULT_FILES.iter().map(|it| path::join(path::folder(file), it));
+        // Prefer a base whose name starts that of the overlay. Otherwise, try default names such as `compose.yml`.
         prefix_neighbor(file, exists).or_else(|| {
             defaults.find(|it| exists(it) && has_most_services_of(self.world, it, file))
         })

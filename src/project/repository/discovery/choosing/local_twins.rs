@@ -18,7 +18,9 @@ use crate::repository::discovery::reading::service_comparison::{
 use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 use crate::repository::discovery::script;
 
-/// Skips the local twins among the guessed `stacks`. Returns their paths, and those of the twins that were skipped before.
+/// Finds the *local twins*: files such as `compose.yml` that build the services of a deployed stack beside them, for
+/// development. Moves them from the guessed `stacks` to `left_out`. Returns their paths, including those of the twins
+/// that were already left out.
 ///
 /// `unresolved` are the deploy commands whose files were not found.
 pub(crate) fn take(
@@ -35,6 +37,7 @@ pub(crate) fn take(
         .chain(skipped.map(|it| &it.path))
         .filter(|it| DEFAULT_FILES.contains(&path::name(it)) && builds_image(world, it))
         .filter(|file| stacks.iter().any(|it| is_deployed_version(world, scripts, it, file)))
+        // A file that a script might deploy too is not just for development.
         .filter(|it| !is_named_by_pipeline(scripts, it) && !may_be_deployed(unresolved, it))
         .cloned()
         .collect();

@@ -28,13 +28,18 @@ pub(crate) struct KnownCommands<'a, 't> {
 }
 
 impl KnownCommands<'_, '_> {
-    /// Returns a deploy for each of the `entries` that has a command, although none of the `stacks` has its files.
+    /// Finds the deploy command for each of the `[[stacks]]` `entries` whose files no discovered stack has exactly, and
+    /// returns it as a deploy of the entry's files. The command still shows the variables and the flags.
+    ///
+    /// For example, the entry lists `base.yml` and `prod.yml`, and `stacks` has a command of which only `base.yml` was
+    /// understood. Otherwise, a command whose files were not found at all is used.
     pub(crate) fn deploys_of(
         &self,
         entries: &[DiscoveredStack],
         stacks: &[DiscoveredStack],
     ) -> Vec<DiscoveredStack> {
         let mut by_first_file: FxHashMap<&String, Vec<&DiscoveredStack>> = FxHashMap::default();
+        // `Origin::Look` is a stack that was only recognized by its content, and so has no command.
         for found in stacks.iter().filter(|it| it.stack.from != Origin::Look) {
             by_first_file.entry(&found.stack.files[0]).or_default().push(found);
         }
@@ -42,11 +47,13 @@ impl KnownCommands<'_, '_> {
         let mut deploys = Vec::new();
         for entry in entries.iter().filter(|it| !it.stack.files.is_empty()) {
             let files = &entry.stack.files;
+            // These deploy some of the entry's files and no others, under its name or an unknown one.
             let related = files.iter().filter_map(|it| by_first_file.get(it)).flatten().copied();
             let related: Vec<_> = related
                 .filter(|it| it.stack.name.is_none() || it.stack.name == entry.stack.name)
                 .filter(|it| it.stack.files.iter().all(|file| files.contains(file)))
                 .collect();
+            // The command was read correctly, so there is nothing to add.
             if related.iter().any(|it| it.stack.files == *files) {
                 continue;
             }
@@ -55,7 +62,8 @@ impl KnownCommands<'_, '_> {
             let lost = lost.map(|command| {
                 let mut deploy =
                     resolve::with_files(self.world, self.facts, self.steps, command, files);
-                // The owner has said what gets the files. That the steps of this command do is only a guess.
+                // `steps` are programs that may change the files. That those of this command get the entry's files is
+                // only a guess, which `deployed-with` in the settings overrules.
                 if entry.states_tool() {
                     deploy.facts.unknown.steps.clear();
                 }
@@ -64,6 +72,7 @@ impl KnownCommands<'_, '_> {
             });
             let deployed =
                 related.into_iter().filter(|it| it.facts.evidence == DeployEvidence::Deployed);
+            // A command for another environment, as one that loads `prod.env` for a staging entry, doesn't count.
             let found =
                 deployed.cloned().chain(lost).find(|it| !contradicts(self.world.tree, entry, it));
             deploys.extend(found.map(|it| with_files_of(entry, it)));

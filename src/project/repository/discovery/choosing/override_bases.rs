@@ -24,9 +24,11 @@ pub enum Completeness {
     Override,
 }
 
-/// Returns the files of the stack that ends with `file`. An override comes after its base, or after [`UNKNOWN_BASE`].
+/// Returns the `-c` files to suggest for the stack that ends with `file`. An override comes after its base, or after
+/// [`UNKNOWN_BASE`], which the user has to fill in.
 ///
-/// A file also counts as an override if one of its services has no image.
+/// A file is an override if that is `known`, or if one of its services has no image. One that is only known to lack a
+/// part gets a base if its name suggests one.
 pub fn with_base(file: &str, known: Completeness, disk: &dyn Files) -> Vec<String> {
     let text = |path: &str| FileKind::Other.decode(&disk.read_hint(Path::new(path)).ok()?).ok();
     let lacking = services_where(&text(file).unwrap_or_default(), |it| !it.has_image);
@@ -35,6 +37,7 @@ pub fn with_base(file: &str, known: Completeness, disk: &dyn Files) -> Vec<Strin
         return vec![file.to_owned()];
     }
 
+    // If the name suggests no base, take the one YAML file in the folder that has all the missing images.
     let by_content = || {
         let folder = &file[..file.len() - path::name(file).len()];
         let mut candidates = disk.file_names(&Path::new(".").join(folder));
@@ -49,6 +52,7 @@ pub fn with_base(file: &str, known: Completeness, disk: &dyn Files) -> Vec<Strin
             })
         };
         let mut bases = candidates.iter().map(|it| format!("{folder}{it}")).filter(has_images);
+        // With two matches, it is unknown which is meant.
         bases.next().filter(|_| bases.next().is_none())
     };
     let base = likely_base(file, |it| disk.size(Path::new(it)).is_ok()).or_else(by_content);

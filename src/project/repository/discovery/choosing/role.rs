@@ -36,16 +36,16 @@ pub(crate) enum FileRole {
 }
 
 impl FileRole {
-    /// Returns the role of a file that no command deploys, and that the user has not named.
+    /// Returns what a file is for, if no command deploys it and the user has not named it.
     pub(crate) fn of_file(
         world: &DiscoveryFiles,
         file: &str,
         summary: &StackFile,
         context: &RepositoryContext,
     ) -> Self {
-        if (is_retired(file) && !context.folders.contains(path::folder(file)))
-            || is_retired(path::name(file))
-        {
+        // A directory name such as `archive` doesn't count if a deployed stack is there. The file's name always does.
+        let is_beside_deployed_stack = context.folders.contains(path::folder(file));
+        if (is_retired(file) && !is_beside_deployed_stack) || is_retired(path::name(file)) {
             Self::Retired
         } else if is_for_compose(world, file, summary, context) {
             Self::Compose
@@ -54,11 +54,13 @@ impl FileRole {
         }
     }
 
-    /// Returns the role of a stack that is checked. One that a pipeline or a tool deploys, or that goes to
-    /// another machine, is deployed whatever its name.
+    /// Decides whether a checked stack is for a real swarm or for a developer's machine. One that a pipeline or a tool
+    /// deploys, or that goes to another machine, is for a real swarm whatever its name. Otherwise its paths decide.
     fn of_stack(stack: &StackDefinition, facts: &DeployFacts, has_production: bool) -> Self {
         let is_remote = |route: &DeployRoute| {
+            // `run` starts with the path of the script, as in `Makefile deploy` or `deploy.py:12`.
             let script = route.run.split([' ', ':']).next().unwrap_or_default();
+            // A script in YAML is a pipeline or a playbook, except for a Taskfile, which is run like a Makefile.
             let is_task = path::name(script).to_ascii_lowercase().starts_with("taskfile");
             route.target.is_given()
                 || (detect_script_format(script) == Some(ScriptFormat::Yaml) && !is_task)
@@ -69,6 +71,7 @@ impl FileRole {
             return Self::Deployed;
         }
 
+        // Environments can share a base file, so the last file decides, as in `-c stack.yml -c stack.dev.yml`.
         stack.files.last().map_or(Self::Deployed, |it| Self::of_path(it, has_production))
     }
 
@@ -178,13 +181,15 @@ pub(crate) struct NodesByEnvironment {
 }
 
 impl NodesByEnvironment {
-    /// Collects the signs in the stack files and in the scripts that join nodes.
+    /// Finds the environments, such as `staging`, whose swarm seems to have more than one node. A stack file can show
+    /// that, and so can a script with `docker swarm join`. The path of each such file gives its environment.
     pub(crate) fn new(
         world: &DiscoveryFiles,
         scripts: &[&ScriptFile],
         context: &RepositoryContext,
     ) -> Self {
         let has_production = context.has_production;
+        // Samples, retired files and those for development say nothing about a real swarm. Nor do documents and tests.
         let stacks = world.stack_files.iter().filter(|(file, summary)| {
             let is_in_use = || !is_retired(file) || context.folders.contains(path::folder(file));
             let is_deployed = || FileRole::of_path(file, has_production) == FileRole::Deployed;

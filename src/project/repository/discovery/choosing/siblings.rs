@@ -28,10 +28,14 @@ pub(crate) fn among_stacks(world: &DiscoveryFiles) -> BTreeSet<String> {
     groups.flat_map(|it| plain_members(world, it)).cloned().collect()
 }
 
-/// Returns the files of a `group` that are stacks only because more than half of the group are.
+/// Returns the *plain* files of a `group` of siblings, those without a key that only Swarm reads, if more than half of
+/// the group have signs of Swarm. They are then taken for stacks too.
+///
+/// A *twin* is left out: a file that is the Compose version of a stack in the group, with mostly the same services.
 fn plain_members<'g>(world: &DiscoveryFiles, group: &[&'g String]) -> Vec<&'g String> {
     let is_plain = |file: &&String| {
         let summary = &world.stack_files[*file];
+        // The search can be limited to some directories. Files elsewhere only count toward the majority.
         world.tree.is_asked(file) && !summary.is_for_swarm && !summary.is_unreadable
     };
     let mut plain: Vec<_> = group.iter().copied().filter(is_plain).collect();
@@ -44,7 +48,8 @@ fn plain_members<'g>(world: &DiscoveryFiles, group: &[&'g String]) -> Vec<&'g St
         return Vec::new();
     }
 
-    // `wiki.yml` is the twin of `wiki.swarm.yml`, but not of `blog.yml`, even if each has only a service `web`.
+    // The *subject* of a path is the application that it names. `wiki.yml` is the twin of `wiki.swarm.yml`, but not of
+    // `blog.yml`, even if each has only a service `web`.
     let mut by_subject: BTreeMap<_, Vec<&String>> = BTreeMap::new();
     for stack in &stacks {
         by_subject.entry(subject(stack)).or_default().push(stack);
@@ -53,7 +58,7 @@ fn plain_members<'g>(world: &DiscoveryFiles, group: &[&'g String]) -> Vec<&'g St
         let is_twin_of =
             |stack: &String| stack != *file && has_most_services_of(world, stack, file);
         let mut namesakes = by_subject.get(&subject(file)).into_iter().flatten();
-        // A name such as `docker-compose.yml` can be the twin of any stack beside it.
+        // A name such as `docker-compose.yml` has no subject, so it can be the twin of any stack beside it.
         let mut beside = stacks.iter().filter(|it| path::folder(it) == path::folder(file));
         let is_twin = namesakes.any(|it| is_twin_of(it))
             || (subject(path::name(file)).is_empty() && beside.any(|it| is_twin_of(it)));

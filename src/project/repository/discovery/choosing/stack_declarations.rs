@@ -40,7 +40,9 @@ struct Scope {
 }
 
 impl StackDeclarations {
-    /// Reads the settings files of a tree. Fails if one exists, but cannot be read.
+    /// Reads each `swarm-plan.toml` that applies to a part of a `tree`. Fails if one exists, but cannot be read.
+    ///
+    /// If `tree` is the base of a comparison, `later` has the settings of the new side, which describe the base too.
     pub fn read(
         tree: &Tree,
         cache: &mut SettingsCache,
@@ -50,8 +52,10 @@ impl StackDeclarations {
         let folders = files.filter_map(|it| tree.path(it).parent().map(Path::to_owned));
 
         let mut own: Vec<Scope> = Vec::new();
+        // The root is always tried, because its settings can be in a directory above the tree.
         for folder in std::iter::once(tree.root.clone()).chain(folders) {
             let Some(configuration) = cache.configuration(&folder, tree.texts)? else { continue };
+            // Several folders can lead to the same file, which is added only once.
             if own.iter().all(|it| it.configuration.file.path != configuration.file.path) {
                 let is_top = folder == tree.root;
                 own.push(Scope { root: tree.root.clone(), configuration, is_top });
@@ -157,7 +161,8 @@ impl StackDeclarations {
         }
     }
 
-    /// Returns the entries of some settings, with one for each file that a pattern matches.
+    /// Returns the `[[stacks]]` entries of the settings files in `scopes`. An entry with a pattern, such as
+    /// `name = "*"` with `stacks/*.yml`, becomes one entry for each matching file.
     fn expand(&self, scopes: &[Scope], tree: &Tree) -> Vec<DiscoveredStack> {
         let written: Vec<_> = scopes.iter().flat_map(Scope::entries).collect();
         let named: FxHashSet<_> = written.iter().flat_map(|it| &it.stack.files).collect();
@@ -171,11 +176,13 @@ impl StackDeclarations {
             let matches: Vec<_> =
                 tree.files.iter().filter_map(|it| Some((it, matched(pattern, it)?))).collect();
 
-            // The pattern stays as a missing file, which the commands and the editor report.
+            // A pattern without a match stays as a missing file, which the commands and the editor report. The base of
+            // a comparison, which has `later` settings, simply has no such stack.
             if matches.is_empty() && self.later.is_none() {
                 entries.push(entry.clone());
             }
             for (file, text) in matches {
+                // A file that an entry names explicitly gets no second entry from a pattern.
                 if !named.contains(file) && !self.exclude(file) {
                     entries.push(filled(entry.clone(), text));
                 }
@@ -272,11 +279,14 @@ impl Scope {
         relative_to(&self.root, &self.configuration.file.path(written))
     }
 
-    /// Returns the entries as they are written.
+    /// Returns a stack for each `[[stacks]]` entry of this settings file. Patterns such as `stacks/*.yml` are not
+    /// expanded.
     fn entries(&self) -> impl Iterator<Item = DiscoveredStack> {
         let ProjectSettings { file, deploys } = &*self.configuration;
         let paths = |all: &[Spanned<String>]| all.iter().map(|it| self.path(&it.value)).collect();
 
+        // Both lists have an item for each entry: the first with its name and files, the second with how it is
+        // deployed.
         file.settings.stacks.iter().zip(&deploys.stacks).map(move |(stack, deploy)| {
             let span = stack.name.span();
             let line = file.sources.get(span.source).line_of(span.start()) + 1;
@@ -289,6 +299,7 @@ impl Scope {
             });
             entry.facts.evidence = DeployEvidence::Deployed;
             let mut deploy = deploy.clone();
+            // The top-level `deployed-with` is the default for all entries.
             deploy.tool = deploy.tool.or(deploys.tool);
             entry.facts.entry = Some(ListedEntry { folder: file.folder.clone(), deploy });
             entry
