@@ -43,7 +43,7 @@ pub(super) fn name_deploy_command(
     }
 }
 
-/// Drops the findings that do not hold, or are reported twice, if Compose merges the files first.
+/// Drops the errors that `compose-output-refused` already reports at the same place, if Compose merges the files first.
 fn drop_findings_before_merge(findings: &mut Vec<Finding<Stated>>, stack: &Stack) {
     let certain =
         stack.tool.compose_output.iter().filter(|it| it.likelihood == Likelihood::Certain);
@@ -51,7 +51,6 @@ fn drop_findings_before_merge(findings: &mut Vec<Finding<Stated>>, stack: &Stack
 
     findings.retain(|finding| match finding.rule {
         id::COMPOSE_OUTPUT_REFUSED => true,
-        id::MERGE_LOSES_ENTRY => false,
         _ => finding.severity != Severity::Error || !refused.contains(&finding.span),
     });
 }

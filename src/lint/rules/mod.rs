@@ -154,7 +154,6 @@ pub mod id {
         [refusals::DUPLICATE_KEY.id, refusals::DUPLICATE_MERGE_KEY.id];
     pub const INSECURE_ADMIN_INTERFACE: &str = security::insecure_admin_interface::RULE.id;
     pub const INVALID_INVENTORY: &str = inventory::invalid_inventory::RULE.id;
-    pub(crate) const MERGE_LOSES_ENTRY: &str = compose::merge_loses_entry::RULE.id;
     pub const CONSTRAINT_UNSATISFIABLE: &str = super::placement::constraint_unsatisfiable::RULE.id;
     pub const MISSING_FILE: &str = refusals::MISSING_FILE.id;
     pub(crate) const INVALID_MOUNT_TARGETS: [&str; 2] =

@@ -135,8 +135,10 @@ mod healthchecks;
 mod items;
 mod values;
 
+use swarm_plan_core::stack::Stack;
+
 use crate::rules::framework::diagnostic::Severity;
-use crate::rules::framework::rule::{Check, Group, Rule, RuleImpact};
+use crate::rules::framework::rule::{Check, Group, Rule, RuleContext, RuleImpact};
 
 pub(crate) const RULE: Rule = Rule {
     id: "merge-loses-entry",
@@ -144,13 +146,7 @@ pub(crate) const RULE: Rule = Rule {
     group: Group::Compose,
     severity: Severity::Warning,
     impact: RuleImpact::Breaks,
-    check: Check::Several(&[
-        Check::Stack(items::check),
-        Check::Stack(entries::check),
-        Check::Stack(definitions::check),
-        Check::Stack(values::check),
-        Check::Stack(healthchecks::check),
-    ]),
+    check: Check::Stack(check),
     formerly: &[
         "healthcheck-tests-joined",
         "list-value-overwritten",
@@ -159,3 +155,15 @@ pub(crate) const RULE: Rule = Rule {
     ],
     ..Rule::DEFAULT
 };
+
+fn check(stack: &Stack, context: &mut RuleContext) {
+    // After `docker compose config`, Docker gets a single file that Compose has merged by its own rules.
+    if stack.tool.is_merged {
+        return;
+    }
+    items::check(stack, context);
+    entries::check(stack, context);
+    definitions::check(stack, context);
+    values::check(stack, context);
+    healthchecks::check(stack, context);
+}
