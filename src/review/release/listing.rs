@@ -4,7 +4,7 @@ use swarm_plan_core::plural::format_count;
 
 use crate::review::order::CaptionedLines;
 use crate::review::release::obstacle::POINTER_TO_SCRIPT;
-use crate::review::release::{Release, ReleaseStep, StepAction, StepCommand};
+use crate::review::release::{Release, ReleaseStep, StepCommand};
 
 impl Release {
     /// Returns the notes, and then the instructions. Without commands, the order is given in words.
@@ -52,7 +52,7 @@ impl Release {
         let mut opening = introduction.as_str();
 
         let mut listing = Vec::new();
-        for part in self.steps.split_inclusive(|it| it.action == StepAction::Wait) {
+        for part in self.steps.split_inclusive(|it| it.action.is_stop()) {
             if part.iter().any(|it| !it.commands.is_empty()) {
                 listing.push(CaptionedLines {
                     text: format!("{opening}run:"),
@@ -60,7 +60,7 @@ impl Release {
                 });
                 opening = "Then ";
             }
-            if let Some(stop) = part.last().filter(|it| it.action == StepAction::Wait) {
+            if let Some(stop) = part.last().filter(|it| it.action.is_stop()) {
                 listing.push(format!("{opening}{}.", stop.text).into());
                 listing.extend(stop.instructions.iter().cloned());
                 opening = "After that, ";

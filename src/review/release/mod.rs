@@ -215,8 +215,18 @@ impl Release {
 
     /// Returns the names of the databases for whose restore it stops.
     pub(crate) fn restored_services(&self) -> impl Iterator<Item = &String> {
-        let last_stop = self.steps.iter().rfind(|it| it.action == StepAction::Wait);
+        let last_stop = self.steps.iter().rfind(|it| it.action.is_stop());
         last_stop.into_iter().flat_map(|it| &it.services)
+    }
+}
+
+impl StepAction {
+    /// Whether the release ends at this step, to wait for a person.
+    fn is_stop(self) -> bool {
+        match self {
+            Self::Wait => true,
+            Self::Deploy | Self::Lock | Self::Unlock | Self::Remove | Self::Renew => false,
+        }
     }
 }
 

@@ -8,7 +8,7 @@ use swarm_plan_core::value::shell;
 use swarm_plan_lint::masking::escape::escape_control_chars;
 use swarm_plan_project::repository::discovery::RELEASE_SCRIPT_START;
 
-use crate::review::release::{Release, ReleaseStep, StepAction, Verification};
+use crate::review::release::{Release, ReleaseStep, Verification};
 
 /// The exit code of a script that waits for a person.
 const WAITING: u8 = 3;
@@ -80,7 +80,7 @@ impl Release {
 
     /// Returns the index of the first step that waits for a person.
     pub(crate) fn first_stop(&self) -> Option<usize> {
-        self.steps.iter().position(|it| it.action == StepAction::Wait)
+        self.steps.iter().position(|it| it.action.is_stop())
     }
 
     /// Returns the lines that follow the last step.
