@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 use crate::secret::collector::LeakCollector;
-use crate::secret::dollar::is_random;
+use crate::secret::dollar::is_jumbled_name;
 use crate::secret::name::{NameSensitivity, each_keyword, is_switched, name_sensitivity};
 use crate::secret::path::is_path;
 use crate::secret::reference::is_variable_name;
@@ -300,7 +300,7 @@ fn is_reference(value: &str) -> bool {
     let has_directory =
         (value.contains('/') && is_path(value)) || value.starts_with("run/secrets/");
     let is_relative_path = || has_directory && !looks_like_password(value);
-    let is_dot_path = || value.starts_with('.') && (value.contains('/') || !is_random(value));
+    let is_dot_path = || value.starts_with('.') && (value.contains('/') || !is_jumbled_name(value));
     is_absolute_path || is_relative_path() || is_dot_path() || name.is_some_and(is_variable_name)
 }
 

@@ -54,7 +54,7 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
     let follows_text = before.contains(char::is_alphanumeric) && !before.starts_with('-');
     // A jumbled name is a part of a password, as in `k7$Vq9tLm2Xw4`. If no text precedes it, it may be a real variable
     // after all, and is taken for one if its name has a keyword such as `password`.
-    if is_random(name) {
+    if is_jumbled_name(name) {
         return follows_text || name_sensitivity(name) == NameSensitivity::None;
     }
 
@@ -62,8 +62,9 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
     // exceptions: the name suggests a credential itself, or the word is composed on purpose. The three tests below
     // recognize `shop-$stage`, `$app$stage` and `shop$STAGE`, in that order.
     let is_joined = before.ends_with(['-', '_', '.', '@']);
-    let follows_variable =
-        before.strip_prefix('$').is_some_and(|it| !is_random(&it[..name_length(it.as_bytes())]));
+    let follows_variable = before
+        .strip_prefix('$')
+        .is_some_and(|it| !is_jumbled_name(&it[..name_length(it.as_bytes())]));
     let is_upper_after_lower = !has_lower && before.bytes().all(|it| it.is_ascii_lowercase());
     let is_composed_name = is_joined || follows_variable || is_upper_after_lower;
     follows_text && !is_composed_name && name_sensitivity(name) == NameSensitivity::None
@@ -78,7 +79,7 @@ fn word_before(text: &str, end: usize) -> &str {
 }
 
 /// Whether a name is too jumbled for a person to have chosen it.
-pub(super) fn is_random(name: &str) -> bool {
+pub(super) fn is_jumbled_name(name: &str) -> bool {
     let has = |class: fn(&u8) -> bool| name.as_bytes().iter().any(class);
     if name.len() < 8 || !has(u8::is_ascii_lowercase) || !has(u8::is_ascii_uppercase) {
         return false;

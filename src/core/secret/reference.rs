@@ -1,6 +1,6 @@
 //! Values that refer to a credential stored elsewhere.
 
-use crate::secret::dollar::{is_random, is_stray};
+use crate::secret::dollar::{is_jumbled_name, is_stray};
 use crate::secret::expression::is_lookup;
 use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::reference::Mark::{Begins, Holds, Within};
@@ -175,5 +175,5 @@ fn is_variable(value: &str) -> bool {
 /// Whether a word after `$` is the name of a variable, and not the rest of a password.
 pub(super) fn is_variable_name(word: &str) -> bool {
     word.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'_')
-        && !(is_random(word) && name_sensitivity(word) == NameSensitivity::None)
+        && !(is_jumbled_name(word) && name_sensitivity(word) == NameSensitivity::None)
 }

@@ -134,11 +134,11 @@ pub(super) fn is_generated_key(text: &str) -> bool {
 fn is_generated(text: &str) -> bool {
     let parts = || text.split(SEPARATORS);
     let hexadecimal = parts().filter(|part| part.bytes().all(|it| it.is_ascii_hexdigit()));
-    hexadecimal.map(str::len).sum::<usize>() >= MIN_REPORTED || parts().any(is_random)
+    hexadecimal.map(str::len).sum::<usize>() >= MIN_REPORTED || parts().any(alternates_with_digits)
 }
 
 /// Whether a word alternates between letters and digits more often than a name such as `s3backup2024` does.
-fn is_random(word: &str) -> bool {
+fn alternates_with_digits(word: &str) -> bool {
     const MIN_SWITCHES: usize = 5;
 
     let pairs = word.as_bytes().windows(2);

@@ -30,7 +30,7 @@ pub(super) fn values(line: &str) -> Vec<Range<usize>> {
     };
     let identifiers = find(&IDENTIFIER);
     let mixed = find(&LONG_WORD).into_iter().filter(|it| is_random_mix(&line[it.clone()]));
-    let plain = find(&PLAIN_WORD).into_iter().filter(|it| is_random(&line[it.clone()]));
+    let plain = find(&PLAIN_WORD).into_iter().filter(|it| is_unlike_a_word(&line[it.clone()]));
     let is_identifier = |word: &Range<usize>| {
         identifiers.iter().any(|it| it.start <= word.start && word.end <= it.end)
     };
@@ -47,7 +47,7 @@ fn is_random_mix(word: &str) -> bool {
 }
 
 /// Whether a word is hexadecimal, or many of its neighboring characters would be unusual in a name.
-fn is_random(word: &str) -> bool {
+fn is_unlike_a_word(word: &str) -> bool {
     let has = |class: fn(&u8) -> bool| word.as_bytes().iter().any(class);
     if word.bytes().all(|it| it.is_ascii_hexdigit()) {
         return has(u8::is_ascii_alphabetic) || word.len() >= 32;
