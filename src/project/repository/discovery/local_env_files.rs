@@ -29,7 +29,8 @@ pub(crate) struct FollowedDeploy<'a> {
 }
 
 impl FollowedDeploy<'_> {
-    /// Returns this deploy as it is if the repository also has the `added` files, or `None` if it is not found again.
+    /// Runs discovery again for this deploy, as if the `added` files, such as an ignored `.env`, were committed.
+    /// Returns the stack and how it is deployed, or `None` if it is not found again.
     pub(crate) fn with_files(
         &self,
         added: &BTreeSet<String>,
@@ -37,11 +38,13 @@ impl FollowedDeploy<'_> {
     ) -> Option<(StackDefinition, DeployMethod)> {
         let files: Vec<String> = (&self.own_files() | added).into_iter().collect();
         let tree = Tree::new(self.root.to_owned(), files, texts);
-        // As an entry, the stack is also found if its command names a file that only the settings connect with it.
+        // Pass the stack like an entry of the settings, so that it is found even if only the settings connect its
+        // command with its files.
         let entry = DiscoveredStack::from(self.stack.clone());
         let found = discover(&tree, &StackDeclarations::default(), Vec::new(), &[entry]).stacks;
 
-        // Conditions in the added files can leave several ways. A value is then known only if they agree on it.
+        // Conditions in the added files can lead to several versions of the deploy. A variable may then be set if any
+        // of them sets it, and its value is known only if they agree on it.
         let mut ways = self.counterparts(found).into_iter();
         let DiscoveredStack { mut stack, facts: DeployFacts { mut method, .. }, .. } =
             ways.next()?;
@@ -77,7 +80,8 @@ impl FollowedDeploy<'_> {
         let Self { stack, facts, .. } = self;
         found.retain(|it| share_command(&it.facts, facts));
 
-        // The added files can change each of these, as when `.env` has the name of the stack.
+        // Narrow the list by each test in turn, but skip one that no stack passes. The added files can change each of
+        // these properties, as when `.env` has the name of the stack.
         let likenesses: [&dyn Fn(&DiscoveredStack) -> bool; 5] = [
             &|it| it.stack.files == stack.files,
             &|it| loaded_paths(&it.facts.method) == loaded_paths(&facts.method),

@@ -292,12 +292,13 @@ fn callable_scripts(
     found.into_iter().map(|it| (it.path.clone(), it.text.clone())).collect()
 }
 
-/// Returns the shell scripts and Makefiles whose text `is_wanted`, and those that call them.
+/// Returns the shell scripts and Makefiles whose text `is_wanted`, and those that call them, directly or through
+/// others.
 fn with_callers<'a>(
     all: impl Iterator<Item = &'a ScriptFile>,
     is_wanted: fn(&str) -> bool,
 ) -> Vec<&'a ScriptFile> {
-    /// The longest chain of calls, in scripts. A caller of its first script runs into the limit, which is then reported.
+    /// The most scripts in one chain of calls. Longer chains exceed the interpreter's limit on the depth of calls.
     const MAX_CHAIN: usize = Limit::CallDepth.most() + 1;
 
     let (mut added, mut rest): (Vec<_>, Vec<_>) = all
@@ -305,6 +306,7 @@ fn with_callers<'a>(
         .partition(|it| is_wanted(&it.text));
 
     let mut found = added.clone();
+    // Each round adds the callers of the scripts that the last round has added.
     for _ in 1..MAX_CHAIN {
         if added.is_empty() {
             break;
@@ -433,7 +435,11 @@ struct Choice {
     context: RepositoryContext,
 }
 
-/// Chooses among the `candidates` from deploy commands, and judges the other files by their looks.
+/// Decides which stacks the repository has. It chooses among the `candidates` that deploy commands name, and then
+/// guesses from their names and contents which of the other files are stacks too.
+///
+/// `missing_bases` maps a file to a missing one that a command deploys with it. `set_aside` are the files that were
+/// already skipped when they were read.
 fn choose_stacks(
     world: &mut DiscoveryFiles,
     facts: &ScriptFacts,
@@ -482,14 +488,16 @@ fn repository_context(
     }
 }
 
-/// Returns the files that a command starts with Compose. A file of the same name elsewhere does not count.
+/// Returns the files that a command such as `docker compose up` starts, each with the strongest evidence: a script that
+/// runs it counts for more than a document that shows it.
 fn started_files(world: &DiscoveryFiles, facts: &ScriptFacts) -> BTreeMap<String, DeployEvidence> {
     let mut started = BTreeMap::new();
     for (source, evidence) in &facts.started {
         let written = placeholder::settled(&source.path).unwrap_or(source.path.as_str().into());
         let paths: Vec<_> = source.folders.iter().map(|it| path::join(it, &written)).collect();
         let mut found = world.find(&source.folders, &source.path, SearchAmong::StackFiles);
-        // A path on a server can only be matched by its end.
+        // `find` also matches by the end of a path, and a file of the same name elsewhere must not count. The exception
+        // is a path on a server, which can only be matched in that way, if just one file fits.
         let is_copy =
             found.len() == 1 && paths.first().is_some_and(|it| written_files::is_outside(it));
         found.retain(|it| is_copy || paths.contains(&it.path));

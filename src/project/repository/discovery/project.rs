@@ -338,7 +338,8 @@ impl Project {
         label::label(&name, self.facts[index].keywords.as_deref())
     }
 
-    /// Returns `environment` with the changes made by the tool that deploys `stack`.
+    /// Returns the `environment` in which `stack` is loaded, adjusted for the way in which its script or tool deploys
+    /// it.
     pub fn tool_environment(
         &self,
         stack: &StackDefinition,
@@ -348,10 +349,12 @@ impl Project {
         let name = stack.name.as_deref().unwrap_or_default();
         let method = self.facts(stack).method;
         let read = |it: &str| Some((tree.path(it).display().to_string(), tree.bytes(it)?));
+        // Files that the deploy concatenates, as with `cat a.yml b.yml`, must be parsed as one text.
         let joined_texts =
             method.joined_files.among(|part| stack.files.iter().position(|it| it == part));
         let environment = environment.with_joined_texts(joined_texts);
         method.environment(
+            // These are the env files with a line that their reader gets wrong, as a shell does with `TITLE=My shop`.
             MisreadFile::among(&method.loaded_env_files, &environment, read),
             environment,
             &self.root,

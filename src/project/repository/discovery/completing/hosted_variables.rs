@@ -25,7 +25,10 @@ pub(crate) fn record(world: &DiscoveryFiles, stacks: &mut [DiscoveredStack]) {
     }
 }
 
-/// Returns the variables of a stack that no job sets, or `None` if one of its deploys might have any variable.
+/// Returns the variables that a stack uses, but that none of the jobs which deploy it sets. This can be known only for
+/// jobs on GitHub's own machines, so the result is `None` if any deploy runs elsewhere or might have any variable.
+///
+/// `jobs` caches the variables that each deploy step has.
 fn never_set<'a>(
     world: &DiscoveryFiles,
     found: &'a DiscoveredStack,
@@ -36,6 +39,7 @@ fn never_set<'a>(
     if facts.unknown.may_be_repaired() {
         return None;
     }
+    // A route is one way in which the stack is deployed. For a job, its `run` is the workflow's path and the job's ID.
     let steps = facts.routes.iter().map(|route| {
         let (workflow, job) = route.run.rsplit_once(' ')?;
         Some((workflow, job, route.hosted_step?))
@@ -44,8 +48,8 @@ fn never_set<'a>(
     let (workflow, ..) = *steps.first()?;
 
     let texts: Vec<_> = stack.files.iter().map(|it| world.stack_text(it)).collect();
-    let of_stack: BTreeSet<String> = texts.iter().flat_map(|it| used(it)).collect();
-    if of_stack.is_empty() {
+    let used_by_stack: BTreeSet<String> = texts.iter().flat_map(|it| used(it)).collect();
+    if used_by_stack.is_empty() {
         return None;
     }
 
@@ -55,11 +59,13 @@ fn never_set<'a>(
     }
     let deploys: Vec<_> = steps.iter().map(|it| jobs[it].as_ref()).collect::<Option<_>>()?;
     let first = deploys.first()?;
-    let unused: Vec<_> = first.unused().filter(|it| !of_stack.contains(*it)).collect();
+    // A variable that the job sets and nothing reads may be a misspelling of a missing one.
+    let unused: Vec<_> = first.unused().filter(|it| !used_by_stack.contains(*it)).collect();
 
     let is_missing = |name: &&String| {
         !is_always_set(name, workflow)
             && deploys.iter().all(|it| !it.may_have(name))
+            // One that is already recorded, as for a missing `export`, keeps that more specific cause.
             && facts.method.lost_variables.iter().all(|it| it.name != **name)
     };
     let lost = |name: &String| LostVariable {
@@ -68,7 +74,7 @@ fn never_set<'a>(
         line: first.line,
         cause: VariableLoss::NeverSet { similar: similar_name(name, &unused).map(str::to_owned) },
     };
-    Some(of_stack.iter().filter(is_missing).map(lost).collect())
+    Some(used_by_stack.iter().filter(is_missing).map(lost).collect())
 }
 
 /// Returns the candidate that differs from `name` in one letter, or that only lacks one of its words, as `POLL` does
@@ -83,6 +89,7 @@ fn similar_name<'a>(name: &str, candidates: &[&'a str]) -> Option<&'a str> {
 
     let is_misspelled = |candidate: &&str| {
         candidate.len().abs_diff(name.len()) <= 1
+            // One edit can turn a name as short as `DB` into an unrelated one.
             && name.len() > 2
             && edit_distance_within(&name, &candidate.to_ascii_uppercase(), 1).is_some()
     };

@@ -46,12 +46,16 @@ pub(crate) fn record(tree: &Tree, facts: &ScriptFacts, stacks: &mut [DiscoveredS
     }
 }
 
-/// Returns a command if Docker refuses it on all `ways` to it, and the text of its script confirms that.
+/// Returns the deploy command on one line of a script, if Docker is certain to refuse its arguments, as for an unknown
+/// option or a second stack name.
+///
+/// `ways` has the command once for each set of arguments with which the line is reached. All of them must be refused.
 fn certain_refusal(tree: &Tree, ways: &[&DeployCommand]) -> Option<RefusedCommand> {
     let DeployCommand { path, line, refusal, .. } = ways.first()?;
     let refusal = refusal.clone().filter(|_| ways.iter().all(|it| it.refusal.is_some()))?;
 
-    // Other languages are only translated approximately, which can add or lose a word.
+    // Other languages are only translated approximately, which can add or lose a word. There, only an unknown long
+    // option, such as `--prun`, is trusted.
     let is_translated = detect_script_format(path) == Some(ScriptFormat::Code)
         || matches!(path.rsplit('.').next(), Some("ps1" | "bat" | "cmd"));
     let is_long_option =
@@ -61,14 +65,18 @@ fn certain_refusal(tree: &Tree, ways: &[&DeployCommand]) -> Option<RefusedComman
     }
 
     let text = tree.text(path)?;
+    // Read the command as it is written, with the lines that continue it after a backslash.
     let lines: Vec<&str> = text.lines().skip(line.saturating_sub(1)).collect();
     let length = lines.iter().position(|it| !it.trim_end().ends_with('\\'))? + 1;
     let written = lines[..length].join(" ");
+    // An unknown option is wrong whatever the other arguments are. The other refusals depend on the number and the
+    // order of the words, which a variable such as `$FLAGS` can change.
     let is_confirmed = matches!(refusal, CommandRefusal::UnknownOption(_))
         || (has_literal_arguments(&written)
+            // A file or a name that is blamed must also be in the text.
             && refusal.word().is_none_or(|it| it.starts_with('-') || written.contains(it)));
 
-    // Programs put punctuation around the words of a command.
+    // A word with punctuation may be a leftover of a program's syntax, and not an argument.
     let is_plain = |word: &str| word.chars().all(|it| it.is_alphanumeric() || "-_./".contains(it));
     (is_confirmed && refusal.word().is_none_or(is_plain))
         .then(|| RefusedCommand::new(tree.path(path), &text, *line, refusal))

@@ -105,6 +105,8 @@ impl DiscoveryResults<'_, '_> {
             }
         };
 
+        // The weight says how much the gap can hide. A file that was skipped on a guess, although a deploy command
+        // spells out its path, probably is a whole stack.
         let named = self.files_of_deploy_commands();
         let weighed = left_out.iter().filter_map(|file| {
             let is_named = named.contains(&file.path)
@@ -177,22 +179,22 @@ impl DiscoveryResults<'_, '_> {
     fn is_placed_like_stacks(&self, file: &str) -> bool {
         let folder = path::folder(file);
         if self.stack_files().any(|it| path::folder(it) == folder) {
-            // There, `compose.yml` is usually the version for development.
+            // Beside a stack, a `compose.yml` is usually its version for development.
             return !is_read_by_compose(file);
         }
 
         let parent = path::folder(folder);
         let is_in_sibling = |other: &String| {
             let other_folder = path::folder(other);
+            let is_sibling = !other_folder.is_empty() && path::folder(other_folder) == parent;
+            // `blog/blog.yml` is named like `wiki/wiki.yml`, and `blog/app.yml` like `wiki/app.yml`.
+            let renamed = path::name(other).replace(path::name(other_folder), path::name(folder));
+            let is_named_alike =
+                renamed == path::name(file) || path::name(other) == path::name(file);
             // The directories at the top have nothing in common, unless their files are named alike.
-            let is_named_alike = path::name(other)
-                .replace(path::name(other_folder), path::name(folder))
-                == path::name(file)
-                || path::name(other) == path::name(file);
-            !other_folder.is_empty()
-                && path::folder(other_folder) == parent
-                && (!parent.is_empty() || is_named_alike)
+            is_sibling && (!parent.is_empty() || is_named_alike)
         };
+        // The root, whose path is empty, has no siblings.
         !folder.is_empty() && self.stack_files().any(is_in_sibling)
     }
 

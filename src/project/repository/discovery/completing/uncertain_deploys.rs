@@ -94,8 +94,11 @@ pub(crate) fn record(
     }
 }
 
-/// Marks the commands among `given_up` that deploy a stack which is not checked. The others probably deploy one of the
-/// `stacks` or of the `entries` in the settings, in a way that could not be followed.
+/// Decides which of the deploy commands that could not be followed hide a whole stack. Their gaps in `given_up` get the
+/// weight `Stack`, so that the report cannot claim success.
+///
+/// The others probably deploy one of the discovered `stacks`, or of the `entries` in the settings, which are checked
+/// anyway. `unresolved` has the commands that led to no stack, and `gaps` the files that they read.
 pub(crate) fn weigh_lost_commands(
     unresolved: &[&DeployCommand],
     gaps: &[DeployGap],
@@ -103,13 +106,14 @@ pub(crate) fn weigh_lost_commands(
     entries: &[DiscoveredStack],
     given_up: &mut [FileGap],
 ) {
-    for part in given_up {
-        let is_here = |path: &str, line| part.path == path && part.line == Some(line);
+    for unchecked in given_up {
+        let is_here = |path: &str, line| unchecked.path == path && unchecked.line == Some(line);
         let reads: Vec<_> = gaps
             .iter()
             .filter(|it| is_here(&it.script, it.line))
             .flat_map(|it| &it.reads)
             .collect();
+        // A checked stack has a file that the command reads, or fits the command's name or paths.
         let is_covered = |command: &DeployCommand| {
             stacks.iter().any(|it| {
                 it.stack.files.iter().any(|file| reads.contains(&file)) || might_deploy(command, it)
@@ -117,8 +121,9 @@ pub(crate) fn weigh_lost_commands(
         };
 
         let commands: Vec<_> = unresolved.iter().filter(|it| is_here(&it.path, it.line)).collect();
+        // A gap without such a command is about something else, such as a script that exceeded a limit.
         if !commands.is_empty() && !commands.iter().any(|it| is_covered(it)) {
-            part.weight = GapWeight::Stack;
+            unchecked.weight = GapWeight::Stack;
         }
     }
 }
@@ -127,6 +132,7 @@ pub(crate) fn weigh_lost_commands(
 fn might_deploy(command: &DeployCommand, found: &DiscoveredStack) -> bool {
     let DiscoveredStack { stack, facts, .. } = found;
     let name = command.name.as_deref().and_then(placeholder::settled);
+    // If both stack names are known, they decide.
     if let Some((deployed, own)) = name.as_deref().zip(stack.name.as_deref()) {
         return deployed == own;
     }
@@ -137,8 +143,10 @@ fn might_deploy(command: &DeployCommand, found: &DiscoveredStack) -> bool {
         !placeholder::is_known(file_name)
             || stack.files.iter().any(|it| path::name(it) == file_name)
     };
-    (name.is_none() && passes_any_file(command))
-        || (!has_own_command && command.paths().all(|it| fits_path(it)))
+    // `docker stack deploy -c "$1" "$2"` can deploy any stack.
+    let is_generic = name.is_none() && passes_any_file(command);
+    // Any other command is attributed only to a stack that no known command deploys, and whose files it can name.
+    is_generic || (!has_own_command && command.paths().all(|it| fits_path(it)))
 }
 
 fn is_program(file: &str) -> bool {

@@ -161,7 +161,8 @@ fn files_elsewhere<'s>(
     }
 }
 
-/// Adds the placeholders that a step might replace although none is seen to, and decides whether the stack is a template.
+/// Adds the *marks* of a stack, such as `{{ tag }}` or `__TAG__`, that its deploy may replace although no command is
+/// seen to do so. Rules treat values with a mark as unknown. Also decides whether the stack is a template.
 fn add_suspected_marks(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],
@@ -170,16 +171,17 @@ fn add_suspected_marks(
     let DiscoveredStack { stack, facts, .. } = found;
     let unknown = &mut facts.unknown;
 
-    // A document can leave out the step that renders a template.
+    // If a script was followed all the way, its replacements are already known. A document can leave out the step that
+    // renders a template, and a playbook's loop can render any file.
     let knows_all_steps = facts.evidence == DeployEvidence::Deployed
         && unknown.deployment.is_none()
         && !renders_in_loop(scripts, stack);
     let mut suspected =
         if knows_all_steps { Vec::new() } else { suspected_marks(world, scripts, stack) };
     let is_guessed = stack.from == Origin::Look || unknown.deployment.is_some();
-    suspected.retain(|it| {
-        (is_guessed || it.starts_with("{{")) && !unknown.substitution_markers.contains(it)
-    });
+    // If a command deploys these very files, only the `{{ … }}` of a template engine counts.
+    suspected.retain(|it| is_guessed || it.starts_with("{{"));
+    suspected.retain(|it| !unknown.substitution_markers.contains(it));
 
     unknown.is_template =
         !suspected.is_empty() || unknown.substitution_markers.iter().any(|it| it.starts_with("{{"));
@@ -193,6 +195,7 @@ fn record_foreign_aliases(
     stack: &StackDefinition,
     unknown: &mut UnknownDeployInputs,
 ) {
+    // A file with such an alias is not valid YAML by itself, so only the unreadable files are searched.
     let is_broken =
         |file: &&String| world.stack_files.get(*file).is_some_and(|it| it.is_unreadable);
 
@@ -286,7 +289,8 @@ fn renders_in_loop(scripts: &[&ScriptFile], stack: &StackDefinition) -> bool {
     tasks.any(|task| task.lines().take(4).any(|it| it.contains("src:") && it.contains("{{ item")))
 }
 
-/// Returns the strings in the stack's files that a deploy outside the repository may replace.
+/// Returns the text in a stack's files that looks like a placeholder, such as `__TAG__`, and that an unseen step of the
+/// deploy may therefore replace.
 fn suspected_marks(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],
@@ -297,6 +301,8 @@ fn suspected_marks(
         let text = world.stack_text(file);
         found.extend(replaced_marks::suspected_marks(&text).into_iter().map(str::to_owned));
 
+        // Docker does not replace variables in keys, as in `${NAME}_db:`. Such a key is a placeholder only if the
+        // file's name, or a line of a script, says that the file is a template.
         let mut keys = replaced_marks::variable_keys(&text).peekable();
         let renders = |line: &str| line.contains(path::name(file)) && line.contains("template");
         let is_rendered = || scripts.iter().any(|it| it.text.lines().any(renders));
@@ -456,8 +462,11 @@ fn candidates(
     (Arc::new(RepositoryStackFiles::new(world.tree.root.clone(), paths, deployed_alone)), count)
 }
 
-/// Returns the files that are deployed in several combinations, or are in the same directory as an
-/// overlay.
+/// Returns the stack files that another deploy may merge with other files, so that a fix for one deploy could break
+/// another.
+///
+/// An example is the `base.yml` of both `-c base.yml -c prod.yml` and `-c base.yml -c staging.yml`. A file also counts
+/// if an overlay in its directory was skipped (`left_out`), since it may be the base of that one.
 fn shared_files(stacks: &[DiscoveredStack], left_out: &[ExcludedStackFile]) -> FxHashSet<String> {
     let overlays =
         left_out.iter().filter(|it| matches!(it.reason, Reason::Override | Reason::MadeBase(_)));
@@ -485,11 +494,14 @@ pub(crate) fn submodules(world: &DiscoveryFiles) -> Vec<PathBuf> {
     paths.filter(|it| !world.has_folder(it)).map(|it| world.tree.path(&it)).collect()
 }
 
-/// Tells each stack of a file that it lacks, and that is deployed under its name.
+/// Records for each stack a file that another deploy uses under the same stack name. After
+/// `docker stack deploy -c web.yml shop` and `docker stack deploy -c db.yml shop`, the running stack has more services
+/// than either file shows.
 fn record_namesakes(stacks: &mut [DiscoveredStack]) {
     let mut files: FxHashMap<String, BTreeSet<String>> = FxHashMap::default();
     for DiscoveredStack { stack, facts, .. } in &*stacks {
         if let Some(name) = &stack.name
+            // A guessed stack may never be deployed.
             && facts.evidence != DeployEvidence::Resembles
         {
             files.entry(name.clone()).or_default().extend(stack.files.iter().cloned());

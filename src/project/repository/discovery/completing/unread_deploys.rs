@@ -45,29 +45,36 @@ impl DeployOutcomes<'_> {
         lines.into_iter().map(|(path, line)| FileGap::of_deploy(path, line)).collect()
     }
 
-    /// Returns the lines that show no file on any way to them, and deploy no stack with one of the known `names`.
+    /// Returns the script and the line of each deploy command whose arguments show no stack file, such as
+    /// `docker stack deploy $OPTIONS shop`, unless it is accounted for in another way. `names` are those of the known
+    /// stacks.
     fn lines_without_files(&self, names: &FxHashSet<&str>) -> impl Iterator<Item = (&str, usize)> {
         let ScriptFacts { deploys, fileless_deploys, helper_runs, .. } = self.facts;
         let of_scripts = deploys.iter().filter(|it| it.evidence == DeployEvidence::Deployed);
         // A helper such as `docker stack deploy "$@"` shows no file by itself, but does when a script calls it.
         let mut with_files = FxHashSet::default();
         for it in of_scripts {
+            // The entry with `None` covers the same line when it is reached without a known stack name.
             with_files.extend([None, it.name.as_deref()].map(|name| (&it.path, it.line, name)));
         }
 
         fileless_deploys
             .iter()
             .filter(move |it| !with_files.contains(&(&it.path, it.line, it.name.as_deref())))
+            // A sourced file that deploys for another script lacks that script's variables when it is read by itself.
             .filter(|it| !helper_runs.contains(&it.run))
+            // A stack of this name is checked anyway.
             .filter(|it| it.name.as_deref().is_none_or(|name| !names.contains(name)))
+            // The settings list all stacks (`discover = false`), or exclude the script.
             .filter(|it| !self.declarations.are_complete_at(&it.path))
             .filter(|it| !self.declarations.exclude(&it.path))
             .map(|it| (it.path.as_str(), it.line))
     }
 
-    /// Returns the lines that deploy a stack with none of the known `names`, although they do lead to files. For
-    /// example, a loop deploys `shop.yml` and `blog.yml`, and the repository has only the first.
+    /// Returns the script and the line of each command that deploys a stack which was not found, and has none of the
+    /// known `names`. For example, a loop deploys `shop.yml` and `blog.yml`, and the repository has only the first.
     fn lines_with_lost_stack(&self, names: &FxHashSet<&str>) -> Vec<(&str, usize)> {
+        // If a command reads a skipped file, the report already lists that file.
         let skipped: FxHashSet<&String> = self.left_out.iter().map(|it| &it.path).collect();
         let lines_with_skipped_file: FxHashSet<_> = self
             .gaps
@@ -76,6 +83,7 @@ impl DeployOutcomes<'_> {
             .map(|it| (it.script.as_str(), it.line))
             .collect();
 
+        // The name and all paths must be known. Otherwise, the command might mean a stack that was found.
         let is_lost = |command: &DeployCommand| {
             let name = command.name.as_deref().and_then(placeholder::settled);
             name.is_some_and(|it| !names.contains(&*it))

@@ -22,12 +22,14 @@ use crate::repository::discovery::reading::file_matching::{DiscoveryFiles, path_
 use crate::repository::discovery::resolving::discovered_stack::DiscoveredStack;
 use crate::repository::discovery::script::fill_steps::FillStep;
 
-/// Records the placeholders in the env files of each stack.
+/// Records the placeholders in each stack's env files that a script fills in, such as the `__TAG__` in `TAG=__TAG__`
+/// after `sed -i s/__TAG__/1/ app.env`. They must not be checked as real values.
 pub(super) fn record(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],
     stacks: &mut [DiscoveredStack],
 ) {
+    // These are the commands that fill in files. They are searched for only if some stack has an env file.
     let steps = LazyCell::new(|| {
         let real = scripts.iter().filter(|it| !purpose::is_test(&it.path));
         real.flat_map(|it| FillStep::all_in(it)).collect::<Vec<_>>()
@@ -44,11 +46,13 @@ pub(super) fn record(
         }
 
         let deploy_script = deployed_by(&found.stack.from);
+        // The deploy loads some env files to interpolate the stack, and services name others under `env_file`.
         for file in &loaded | &files_of_services(world, found) {
             let template = known
                 .entry((file.clone(), deploy_script.map(str::to_owned)))
                 .or_insert_with(|| read_template(world.tree, &file, &steps, deploy_script));
-            if *template != EnvTemplate::default() {
+            let has_placeholders = *template != EnvTemplate::default();
+            if has_placeholders {
                 let template =
                     EnvTemplate { is_loaded: loaded.contains(&file), ..template.clone() };
                 found.facts.method.env_placeholders.0.insert(world.tree.path(&file), template);
@@ -64,6 +68,7 @@ fn read_template(
     steps: &[FillStep],
     deploy_script: Option<&str>,
 ) -> EnvTemplate {
+    // A step that the deploying script runs after its last deploy command comes too late.
     let in_time =
         steps.iter().filter(|it| !it.follows_deploy || deploy_script != Some(it.script.as_str()));
     let steps: Vec<_> =

@@ -13,14 +13,19 @@ pub(super) enum Target {
     Unresolved,
 }
 
-/// Returns how sure it is that Docker reads `file` as `step` leaves it, or `None` if it does not.
+/// Decides whether a `step` that fills in placeholders, such as `sed -i … app.env`, processes the env `file` of the
+/// repository. The result is `Resolved` if it does, `Unresolved` if its path can also mean another file, and `None` if
+/// it does not.
 pub(super) fn compare(tree: &Tree, step: &FillStep, file: &str) -> Option<Target> {
+    // After `envsubst < app.env > other.env`, Docker still reads `app.env` with its placeholders.
     if step.output.as_ref().is_some_and(|it| !may_keep_name(it, file)) {
         return None;
     }
 
+    // The step processes a whole directory, as Ansible's `with_filetree` does.
     if let Some(directory) = step.input.strip_suffix("/**") {
         let end = known_end(directory);
+        // A directory such as `$DIR` can be any.
         if end.is_empty() {
             return Some(Target::Unresolved);
         }
@@ -37,14 +42,16 @@ pub(super) fn compare(tree: &Tree, step: &FillStep, file: &str) -> Option<Target
         return compare_named(tree, step, file);
     }
 
-    // `nginx/$name` is no file of another directory.
+    // The name has a variable, so the directory must fit: `nginx/$name` is no file of another directory. A directory on
+    // a server need not be named like one of the repository.
     let folder = known_end(path::folder(&step.input));
     let may_be_there =
         is_on_server(&step.input) || common_length(&folder, path::folder(file)) == folder.len();
     may_be_there.then_some(Target::Unresolved)
 }
 
-/// Like [`compare`], for a step whose path has the name of `file`.
+/// Like [`compare`], for a step whose path has a known file name that fits `file`, such as `/srv/shop/app.env`. The
+/// directories decide which file of that name is meant.
 fn compare_named(tree: &Tree, step: &FillStep, file: &str) -> Option<Target> {
     // A relative path starts in the directory of the script, or in one above it.
     let folders = path::ancestors(path::folder(&step.script));
@@ -54,15 +61,19 @@ fn compare_named(tree: &Tree, step: &FillStep, file: &str) -> Option<Target> {
         return exact.iter().any(|it| it == file).then_some(Target::Resolved);
     }
 
+    // No file has exactly this path, so count the components at its end that `file` shares.
     let end = known_end(&step.input);
     let length = common_length(&end, file);
+    // Only a path on a server can have other directories than the repository.
     if length < end.len() && !is_on_server(&step.input) {
         return None;
     }
+    // A glob such as `*.env` means all files that it matches.
     if has_glob(&step.input) && length == end.len() {
         return Some(Target::Resolved);
     }
 
+    // Among the files of this name, the one that shares the most is meant. A tie leaves it open.
     let others = tree.files.iter().filter(|it| *it != file && path::name(it) == path::name(file));
     match others.map(|it| common_length(&end, it)).max() {
         Some(best) if best > length => None,

@@ -24,11 +24,15 @@ static VARIABLE: LazyLock<Option<Regex>> =
     LazyLock::new(|| Regex::new(r"\$\{[A-Za-z_][A-Za-z0-9_]*\}|\$[A-Za-z_][A-Za-z0-9_]*").ok());
 
 /// Returns the placeholders that `steps` replace in the `text` of an env file.
+///
+/// A step is `Resolved` if it certainly processes this file, and `Unresolved` if its path can also mean another.
 pub(super) fn template(text: &str, steps: &[(&FillStep, Target)]) -> EnvTemplate {
     let lines: Vec<_> = text.lines().take(MAX_LINES).collect();
-    let with_target = |target| steps.iter().filter(move |it| it.1 == target).map(|it| it.0);
+    let with_target =
+        |target| steps.iter().filter(move |(_, own)| *own == target).map(|(step, _)| *step);
 
     let mut template = EnvTemplate::default();
+    // Ansible's `template` also evaluates statements such as `{% if debug %}`.
     if with_target(Target::Resolved).any(|it| matches!(it.filler, Filler::Template)) {
         add_statements(&lines, &mut template);
     }
@@ -37,6 +41,7 @@ pub(super) fn template(text: &str, steps: &[(&FillStep, Target)]) -> EnvTemplate
             template.values.entry(name.to_owned()).or_default().marks.extend(marks);
         }
     }
+    // An uncertain step is noted only on the values that no certain one fills in. They are still checked as written.
     for step in with_target(Target::Unresolved) {
         for (name, marks) in replaced(&lines, &step.filler, Target::Unresolved) {
             let unknown_fill_step = Some(step.as_unresolved());
@@ -54,21 +59,24 @@ pub(super) fn template(text: &str, steps: &[(&FillStep, Target)]) -> EnvTemplate
     template
 }
 
-/// Adds the lines such as `{% if debug %}`, and the variables that depend on them.
+/// Records the Jinja statements of an env file, such as `{% if debug %}`, and gives each variable those that enclose
+/// its assignment as its conditions.
 fn add_statements(lines: &[&str], template: &mut EnvTemplate) {
-    let mut open: Vec<&str> = Vec::new();
+    let mut open_blocks: Vec<&str> = Vec::new();
     for line in lines.iter().map(|it| it.trim()) {
         if EnvTemplate::is_statement(line) {
             template.statements.push(line.to_owned());
             match line.trim_matches(['{', '%', '-', '+', ' ', '}']).split(' ').next() {
-                Some("if" | "for") => open.push(line),
-                Some("elif" | "else") => open.last_mut().into_iter().for_each(|it| *it = line),
-                Some("endif" | "endfor") => _ = open.pop(),
+                Some("if" | "for") => open_blocks.push(line),
+                Some("elif" | "else") => {
+                    open_blocks.last_mut().into_iter().for_each(|it| *it = line);
+                }
+                Some("endif" | "endfor") => _ = open_blocks.pop(),
                 _ => {}
             }
-        } else if let Some((name, _)) = env_assignment(line).filter(|_| !open.is_empty()) {
+        } else if let Some((name, _)) = env_assignment(line).filter(|_| !open_blocks.is_empty()) {
             let value = template.values.entry(name.to_owned()).or_default();
-            value.conditions.extend(open.iter().take(MAX_MARKS).map(|&it| it.to_owned()));
+            value.conditions.extend(open_blocks.iter().take(MAX_MARKS).map(|&it| it.to_owned()));
         }
     }
 }

@@ -13,6 +13,9 @@ use crate::repository::discovery::shell::{SedSubstitution, substitutions};
 /// The total size in bytes of the commands and stack files above which their marks are forgotten.
 const MAX_REMEMBERED: usize = 4 << 20;
 
+/// The number of marks at which the search of a whole stack file stops.
+const MAX_SUSPECTED_MARKS: usize = 8 * MAX_MARKS;
+
 /// Returns the strings that a command replaces in a stack file. `words` are the program and its arguments.
 ///
 /// A program that is not understood may replace everything that is spelled like a mark.
@@ -23,16 +26,21 @@ pub(crate) fn replaced_by(words: &[String], text: &str) -> BTreeSet<String> {
     REPLACED.of_list(words.iter().map(String::as_str).chain([text]), || find_replaced(words, text))
 }
 
+/// Returns the *marks* that the command `words` replaces in the `text` of a stack file, such as the `__TAG__` of
+/// `sed s/__TAG__/1/`. This is [`replaced_by`] without its cache.
 fn find_replaced(words: &[String], text: &str) -> BTreeSet<String> {
     let Some((program, arguments)) = words.split_first() else { return BTreeSet::new() };
     match ProgramAction::of(program) {
         ProgramAction::Renders => return rendered_keys(arguments, text),
+        // Programs such as `grep` and `base64` fill in nothing.
         ProgramAction::Selects | ProgramAction::Recodes => return BTreeSet::new(),
         _ => {}
     }
 
     let lines: Vec<&str> = text.lines().filter(|it| !it.trim_start().starts_with('#')).collect();
     let Some(substitutions) = substitutions(program, arguments) else {
+        // The command is not understood, so it may replace all that is spelled like a mark. The `__DATABASE__` in
+        // `APP__DATABASE__HOST` is only a section of a name.
         let found = lines
             .into_iter()
             .flat_map(|line| marks(line).take(MAX_MARKS).filter(|it| !is_section(it, line)));
@@ -142,12 +150,13 @@ pub(crate) fn is_meant_as_written(mark: &str, line: &str) -> bool {
     is_regex_group() || is_html() || is_date_format || is_reserved_name
 }
 
-/// Returns the placeholders of a stack file that no command of the repository deploys.
+/// Returns the text in a stack file that looks like a placeholder (a *mark*), such as `__TAG__`, `(( name ))` or the
+/// `REGISTRY` of `image: REGISTRY/web:1`. This is a guess for files whose deploy is not known.
 pub fn suspected_marks(text: &str) -> BTreeSet<&str> {
     let mut found = spelled_marks(text);
 
     for (key, value) in lines_with_operator_or_image(text).filter_map(|it| it.split_once(": ")) {
-        if found.len() > 8 * MAX_MARKS {
+        if found.len() > MAX_SUSPECTED_MARKS {
             break;
         }
 
@@ -157,6 +166,7 @@ pub fn suspected_marks(text: &str) -> BTreeSet<&str> {
         if is_operator {
             found.insert(value);
         } else if key.trim_start() == "image" && marks(value).next().is_none() {
+            // The image has no mark in a usual spelling, but a part in upper case can be one.
             add_image_marks(text, value, &mut found);
         }
     }
@@ -186,7 +196,7 @@ fn spelled_marks(text: &str) -> BTreeSet<&str> {
     let all = lines.flat_map(|line| {
         marks(line).take(MAX_MARKS).filter(move |it| !is_meant_as_written(it, line))
     });
-    all.take(8 * MAX_MARKS).collect()
+    all.take(MAX_SUSPECTED_MARKS).collect()
 }
 
 /// Returns the lines that have `((`, and then those that have `image: `.

@@ -111,7 +111,10 @@ impl Followed {
     }
 }
 
-/// Interprets a script after others have `spent` some of the budget. All scripts share the cache `parsed`.
+/// Interprets one script, and returns its deploy commands and related facts.
+///
+/// `spent` is the part of the shared work limit that earlier scripts have used. A script `is_auxiliary` if it cannot
+/// lead to a deploy, and is then followed less thoroughly.
 fn interpret(
     world: &DiscoveryFiles,
     script: &ScriptFile,
@@ -122,9 +125,11 @@ fn interpret(
     let mut facts = ScriptFacts::with_budget(Rc::new(ScriptBudget::after(spent)));
     facts.is_auxiliary = is_auxiliary;
 
+    // All scripts share the cache of parsed scripts, so it is only lent to this one.
     std::mem::swap(&mut facts.parsed, parsed);
     script::find_deploys(world, script, &mut facts);
     std::mem::swap(&mut facts.parsed, parsed);
+    // The result is kept for later searches, which do not need its parsed Makefiles.
     facts.makefiles = ParsedMakefiles::default();
     facts
 }

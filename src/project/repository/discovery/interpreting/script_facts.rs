@@ -372,9 +372,10 @@ impl ScriptFacts {
         all
     }
 
-    /// Adds the deploys that only a `combined` interpretation of the same script has reached, in which all its options
-    /// were given at once. The paths of the two interpretations exclude each other.
+    /// Adds the deploys that a script reaches only with several of its command-line options at once. `combined` has the
+    /// facts from a second interpretation of the script, in which all options were given.
     pub(crate) fn add_other_branches(&mut self, mut combined: Self) {
+        // A line that was already reached adds something only if it deploys other files, and those are known.
         let is_new = |new: &DeployCommand| {
             let mut on_line =
                 self.deploys.iter().filter(|it| it.path == new.path && it.line == new.line);
@@ -386,6 +387,8 @@ impl ScriptFacts {
             return;
         }
 
+        // One execution takes the paths of only one interpretation. Record them as the two branches of a condition, of
+        // which `combined` has taken `true`.
         for deploy in &mut self.deploys {
             deploy.run_state.take(OptionLoops::CONDITION, false);
         }
@@ -529,7 +532,8 @@ impl ScriptFacts {
         self.made.iter().rfind(is_seen).unwrap_or(last)
     }
 
-    /// Like [`Self::made`], for a command that runs in `state`.
+    /// Records that a command which runs in `state` writes the output `from` to the file at `path`. Unlike
+    /// [`Self::made`], this also notes the moment, so that each deploy can find the version of the file that it reads.
     pub(crate) fn wrote(
         &mut self,
         place: &ScriptSource,
@@ -537,31 +541,39 @@ impl ScriptFacts {
         path: &str,
         from: ProgramOutput,
     ) {
+        // `docker stack deploy` ignores `.env`, so a script that writes one and never loads it is reported. A document
+        // is not.
         if path::name(path) == DOTENV && !self.is_example {
             self.dotenvs.write(state.source(path), &from, self.moment(state));
         }
 
-        let count = self.made.len();
+        let index = self.made.len();
         self.made(place, state.source(path), from);
-        if self
+        // The moment is kept only for content that comes from other files or from a program such as `envsubst`. There
+        // is no new record at all for a target such as `/dev/null`.
+        let is_derived = self
             .made
-            .get(count)
-            .is_some_and(|it| !it.from.renderings.is_empty() || !it.from.sources.is_empty())
-        {
-            self.made[count].moment = Some(self.moment(state));
+            .get(index)
+            .is_some_and(|it| !it.from.renderings.is_empty() || !it.from.sources.is_empty());
+        if is_derived {
+            self.made[index].moment = Some(self.moment(state));
         }
     }
 
-    /// Returns the last write to the file at `path` that can precede `state`, if no deploy lies between them.
+    /// Returns the write that a command in `state` continues when it appends to `path`, as `cat b.yml >> out.yml`
+    /// continues `cat a.yml > out.yml`. Returns `None` if that is in another script run or job, or a deploy lies
+    /// between them.
     pub(crate) fn just_written(&self, state: &ShellState, path: &str) -> Option<EarlierWrite<'_>> {
         let file = state.source(path);
         let now = self.moment(state);
+        // A write in another branch of the same `if` cannot have happened.
         let can_precede = |made: &&GeneratedFile| {
             made.file == file && !made.moment.as_ref().is_some_and(|it| it.excludes(&now.branches))
         };
         let last = self.made.iter().rfind(can_precede)?;
         let then = last.moment.as_ref()?;
 
+        // `position` counts the deploys of the run so far.
         (then.run == now.run && then.position == now.position).then(|| EarlierWrite {
             content: &last.from,
             is_certain: then.branches.iter().all(|it| now.branches.contains(it)),
@@ -606,18 +618,22 @@ impl ScriptFacts {
         }
     }
 
-    /// Records that a script writes a file.
+    /// Records that the script at `place` writes the output `from` to a `file`, as in `envsubst < stack.yml > out.yml`.
+    /// This lets a deploy of `out.yml` be traced to its sources.
     pub(crate) fn made(&mut self, place: &ScriptSource, file: ScriptPath, mut from: ProgramOutput) {
+        // The record counts towards the script's work limit, with a fixed cost and its size in bytes.
         if !self.budget.spend(256 + file.path.len() + from.size()) {
             return;
         }
 
+        // Unless this is a plain copy, the committed file of that name may not have the content that the deploy uses.
         let is_copy = from.sources.iter().any(|it| path::name(&it.path) == path::name(&file.path));
         if from.is_changed || !is_copy {
             self.builds.rewrite(&file.path);
         }
 
         from.processing.saved_as.push(path::name(&file.path).to_owned());
+        // `$GITHUB_ENV` passes variables to the later steps of a job. `/dev/null` and the streams are no files.
         if file.path == placeholder::variable("GITHUB_ENV", None) {
             self.handed_on.push(from);
         } else if !matches!(file.path.as_str(), "/dev/null" | "" | "&1" | "&2") {

@@ -35,7 +35,7 @@ struct DotenvWrite {
 }
 
 impl UnreadDotenvs {
-    /// Records that a command writes its `output` to a `file`.
+    /// Records that a command writes its `output` to a `.env` `file`, with the names of the variables that it assigns.
     pub(crate) fn write(&mut self, file: ScriptPath, output: &ProgramOutput, moment: RunMoment) {
         if self.0.len() == MAX_WRITES {
             return;
@@ -46,8 +46,10 @@ impl UnreadDotenvs {
         let (passed_on, names): (Vec<_>, Vec<_>) = assignments
             .filter(|(name, _)| is_shell_identifier(name))
             .partition(|(name, value)| uses_variable(value, name));
-        // With `TAG=$TAG` in a here-document, the script has the variable itself, and so may the deploy.
-        if passed_on.is_empty() || !names.is_empty() {
+        // With `TAG=$TAG` in a here-document, the script has the variable itself, and so may the deploy. A write of
+        // only such lines loses nothing. One whose text is unknown is recorded without names.
+        let only_passes_on = !passed_on.is_empty() && names.is_empty();
+        if !only_passes_on {
             let names = names.into_iter().map(|(name, _)| name.to_owned()).collect();
             self.0.push(DotenvWrite { file, names, moment });
         }
@@ -77,8 +79,8 @@ impl UnreadDotenvs {
         }
     }
 
-    /// Returns the variables that a `deploy` lacks, although its run writes them to the `.env` beside the stack `file`.
-    /// If the written lines name none, they are those of `.env.example`.
+    /// Returns the variables that a script or job writes to the `.env` beside the stack `file`, and that its `deploy`
+    /// still lacks. Unlike Compose, `docker stack deploy` does not read that file.
     pub(crate) fn lost_variables(
         &self,
         deploy: &DeployCommand,
@@ -95,12 +97,14 @@ impl UnreadDotenvs {
             .filter(is_beside_stack)
             .filter(|it| it.moment.before(deploy).is_some())
             .collect();
+        // If the deploy has variables of unknown origin, they may come from this file.
         let may_load = deploy.others || deploy.may_have_unknown_variables;
         if writes.is_empty() || may_load || deploy.env_files.contains(&dotenv) {
             return Vec::new();
         }
 
         let mut names: BTreeSet<_> = writes.iter().flat_map(|it| &it.names).cloned().collect();
+        // `echo "$SECRETS" > .env` shows no names, so those of `.env.example` stand in.
         if writes.iter().any(|it| it.names.is_empty()) {
             names.extend(assignments(tree, [&format!("{dotenv}.example")]).into_keys());
         }
@@ -119,17 +123,22 @@ fn may_read_dotenv(program: &str, arguments: &[String]) -> bool {
     let names_dotenv = arguments.iter().any(|it| it.ends_with(DOTENV));
     match ProgramAction::of(program) {
         ProgramAction::Docker => {
+            // Compose reads `.env` by itself, and a build or a container can get it with the directory.
             program.contains("compose")
                 || names_dotenv
                 || arguments.iter().any(|it| DOCKER_READERS.contains(&it.as_str()))
         }
+        // Of the programs that change no files, only actions such as `docker/build-push-action` may use it.
         ProgramAction::Reads => ["bake", "build"].iter().any(|it| program.contains(it)),
+        // Tools such as `cat`, `cp` and `sed` only handle its text.
         ProgramAction::Passes
         | ProgramAction::Selects
         | ProgramAction::Recodes
         | ProgramAction::Copies(_)
         | ProgramAction::Edits => false,
+        // As in `source .env`.
         ProgramAction::Exports => names_dotenv,
+        // Any other program might load it without naming it.
         _ => true,
     }
 }

@@ -39,7 +39,7 @@ impl DeployEnvironment {
         let host = facts.method.swarm.as_ref().and_then(|it| it.host.as_deref());
         let socket = host.filter(|it| it.starts_with("unix:") && !it.contains('$'));
         let destinations = of_routes.chain(socket.and_then(Destination::of_address)).collect();
-        Self { names: names(stack, facts), destinations }
+        Self { names: environment_names(stack, facts), destinations }
     }
 }
 
@@ -72,17 +72,22 @@ impl Destination {
     }
 }
 
-fn names(stack: &StackDefinition, facts: &DeployFacts) -> Vec<String> {
+/// Returns the names by which the environment of a deploy may be known, in lowercase, with those of its swarm first.
+/// For `docker --context eu stack deploy -c stack.prod.yml shop`, they are `eu`, `prod`, `production` and `prd`.
+fn environment_names(stack: &StackDefinition, facts: &DeployFacts) -> Vec<String> {
     let of_swarms =
         facts.routes.iter().flat_map(|it| [&it.environment, &it.target.context]).flatten();
+    // This is the `production` of the label `shop (production)`, unless the label only names the deploy script.
     let of_label = facts.qualifier.iter().filter(|it| !it.names_command).map(|it| &it.text);
     // A later file overrides an earlier one, as in `-c prod.yml -c staging.yml`.
     let paths = stack.files.iter().rev().chain(&stack.env_files).chain(&facts.sourced);
     let mut of_paths = telling_words(stack.name.iter().chain(paths));
+    // Of the words in paths and in the stack's name, only those such as `prod` or `staging` count.
     of_paths.retain(|it| environment(it).is_some());
 
     let mut names: Vec<_> =
         of_swarms.chain(of_label).chain(&of_paths).map(|it| it.to_lowercase()).collect();
+    // A deploy has one stage, so the first name for one rules out those for others. Free names, such as `eu`, stay.
     let stage = names.iter().find_map(|it| environment(it));
     names.retain(|name| {
         let is_word = name.chars().all(|it| it.is_alphanumeric() || "-_".contains(it));

@@ -58,12 +58,15 @@ fn run_words(stack: &StackDefinition, facts: &DeployFacts) -> Vec<String> {
     found
 }
 
-/// Gives each deploy its identity, and a qualifier if another has the same name. Its commands get a placeholder if
-/// they would not identify its swarm.
+/// Gives each deploy an ID, and tells apart those that have the same stack name. They get keywords by which a user
+/// selects one, and a qualifier for reports, such as the `production` in `shop (production)`.
+///
+/// `stacks` and `facts` have the same indexes.
 pub(super) fn identify(root: &Path, stacks: &[StackDefinition], facts: &mut [DeployFacts]) {
     let mut counts: FxHashMap<&[String], usize> = FxHashMap::default();
     let mut by_name: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (index, stack) in stacks.iter().enumerate() {
+        // The same files can be deployed several times, so the ID also has a number.
         let count = counts.entry(&stack.files).or_default();
         facts[index].id = DeployId { files: stack.files.clone(), number: *count };
         *count += 1;
@@ -74,14 +77,17 @@ pub(super) fn identify(root: &Path, stacks: &[StackDefinition], facts: &mut [Dep
         add_keywords(namesakes, stacks, facts);
         qualifier::add_to(namesakes, stacks, facts);
     }
+    // If a deploy could be for any of several swarms, the commands that reports suggest must ask the user which one.
     swarm_choice::mark_ambiguous(stacks, facts);
 }
 
-/// Gives different keywords to each of the deploys with the indexes `namesakes`. Scripts select deploys by them, so
-/// they must stay the same.
+/// Gives each of several deploys of one stack name different keywords, such as `prod` and `staging`. `namesakes` are
+/// their indexes. Users select a deploy by its keywords on the command line and in scripts, so the choice must be
+/// stable.
 fn add_keywords(namesakes: &[usize], stacks: &[StackDefinition], facts: &mut [DeployFacts]) {
     let mut parts = BTreeMap::new();
     let describe = |property: Property, index: usize| property(&stacks[index], &facts[index]);
+    // At first, each deploy must be told from all the others.
     tell_apart(namesakes, namesakes, &PROPERTIES, &describe, &mut parts);
 
     // Deploys that differ in no property get numbers.

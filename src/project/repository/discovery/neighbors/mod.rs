@@ -166,12 +166,16 @@ fn may_lack_network(stack: &NeighborStack) -> bool {
 /// The sorted indexes of the members that have each bond.
 type Groups<'a> = BTreeMap<Bond<'a>, Vec<usize>>;
 
-/// Returns the stack and the traits of each member. One that is not `wanted` gets an empty stack, and no traits.
+/// Loads the `members` with the indexes `wanted`, and returns two lists with an item for each member: its stack, and
+/// the traits that show whether two stacks are variants of one, such as staging and production.
+///
+/// A member that is not wanted gets an empty stack and no traits, which keeps the indexes aligned.
 fn load_members(
     members: &[NeighborCandidate],
     wanted: &[usize],
     load: impl FnOnce(&[usize]) -> Vec<Arc<NeighborStack>>,
 ) -> (Vec<Arc<NeighborStack>>, Vec<Option<StackTraits>>) {
+    // The words of a directory that all stacks share tell none of them apart.
     let common = common_folder(wanted.iter().flat_map(|at| &members[*at].home.files));
     let mut stacks = vec![Arc::default(); members.len()];
     let mut traits: Vec<_> = members.iter().map(|_| None).collect();
@@ -200,8 +204,10 @@ fn number_bonds<'a>(mut groups: Groups<'a>, stacks: &'a [Arc<NeighborStack>]) ->
     bonds
 }
 
-/// Returns for each member that the user has named with others the numbers of the external networks that it shares
-/// with those.
+/// Finds the external networks that connect the stacks which the user has selected together. That is a sign that they
+/// run on one swarm.
+///
+/// Returns a set for each member, with a number for each such network that it is on. It is empty for the other members.
 fn networks_of_named(
     members: &[NeighborCandidate],
     stacks: &[Arc<NeighborStack>],
@@ -277,7 +283,10 @@ impl Ties {
         self.bonds[at].iter().any(|it| self.bonds[own].binary_search(it).is_ok())
     }
 
+    /// Returns how sure it is that the members with the indexes `own` and `at` run on one swarm, or `None` if rules
+    /// should not compare them.
     fn relation(&self, own: usize, at: usize) -> Option<NeighborRelation> {
+        // They have nothing in common, such as an inventory, a deploy script or an external network.
         if !self.have_bond(own, at) {
             return None;
         }
@@ -285,11 +294,15 @@ impl Ties {
         let one = &self.members[own];
         let other = &self.members[at];
         let tie = one.tie(other)?;
+        // Variants of one stack, such as staging and production, usually run on different swarms. They are neighbors
+        // only if one script deploys both to the same environment under different names.
         let is_copy = self.are_variants(own, at, tie);
         if is_copy && !self.traits[own].as_ref()?.is_copy_of(self.traits[at].as_ref()?) {
             return None;
         }
 
+        // The tie keeps its strength only if both stacks have the best evidence of a deploy that the repository offers,
+        // and nothing puts them on different swarms. Otherwise it drops to `Named`, which means "probably".
         let is_certain = !is_copy
             && one.evidence.min(other.evidence) == self.strongest
             && (self.swarm_of[own] == self.swarm_of[at] || one.has_target_of(other));
@@ -377,8 +390,8 @@ impl Ties {
     }
 }
 
-/// Returns those of the stacks at these indexes that are on each network, for the networks that at least
-/// one of them declares as external.
+/// Returns the name of each network that can connect stacks, with those of the `indexes` whose stacks are on it. At
+/// least one of them must use it without creating it, as with `external: true`.
 fn by_network<'a>(
     indexes: &[usize],
     stacks: &'a [Arc<NeighborStack>],
@@ -387,6 +400,8 @@ fn by_network<'a>(
     for (at, stack) in indexes.iter().map(|at| (*at, &stacks[*at])) {
         let names =
             stack.services.iter().flat_map(|it| &it.names).map(|(network, _)| network.as_str());
+        // An empty name depends on an unset variable. Docker's predefined networks exist on every node, and so show no
+        // connection between stacks.
         let is_shared = |it: &&str| !["", "host", "bridge", "none"].contains(it);
         for name in names.filter(is_shared).collect::<BTreeSet<_>>() {
             let (is_external, all) = networks.entry(name).or_default();
@@ -420,7 +435,7 @@ fn swarms(
 
     let mut swarms = Vec::<Vec<usize>>::new();
     // Stacks with the same number are always deployed together by one script, and need no comparison.
-    let runs = plain_runs(members);
+    let runs = always_deployed_together(members);
     let (first, rest): (Vec<usize>, Vec<usize>) = order.iter().partition(|it| goes_first(**it));
     for newcomer in first.into_iter().chain(rest) {
         let can_run_beside = |index: &usize| {
@@ -453,22 +468,26 @@ fn drop_repeated_deploys(swarm: &mut Vec<usize>, members: &[NeighborCandidate]) 
     swarm.retain(|it| members[*it].home.name.is_empty() || kept[&key(*it)] == *it);
 }
 
-/// Returns a number for each member. Members have the same if one run always deploys them to the same target and
-/// nodes, under different names. Such stacks share a swarm, so a thousand of them need not be compared in pairs.
-fn plain_runs(members: &[NeighborCandidate]) -> Vec<usize> {
+/// Returns a group number for each member. Members have the same number if one script or job always deploys them to the
+/// same target and nodes, under different names. Such stacks share a swarm, so a thousand of them need not be compared
+/// in pairs.
+///
+/// A group's number is the index of its first member.
+fn always_deployed_together(members: &[NeighborCandidate]) -> Vec<usize> {
     let mut firsts = FxHashMap::default();
     let mut names = FxHashSet::default();
-    let numbers =
-        members.iter().enumerate().map(
-            |(at, NeighborCandidate { home, routes, .. })| match &routes[..] {
-                [route] if route.branches.is_empty() && home.by.is_some() => {
-                    let first =
-                        *firsts.entry((&route.run, &route.target, &home.nodes)).or_insert(at);
-                    if names.insert((first, &home.name)) { first } else { at }
-                }
-                _ => at,
-            },
-        );
+    let numbers = members.iter().enumerate().map(|(at, member)| {
+        let NeighborCandidate { home, routes, .. } = member;
+        match &routes[..] {
+            // A script (`by`) deploys it in only one way, and outside any condition.
+            [route] if route.branches.is_empty() && home.by.is_some() => {
+                let first = *firsts.entry((&route.run, &route.target, &home.nodes)).or_insert(at);
+                // A second deploy of one name may replace the first, so it needs the full comparison.
+                if names.insert((first, &home.name)) { first } else { at }
+            }
+            _ => at,
+        }
+    });
     numbers.collect()
 }
 
@@ -538,11 +557,15 @@ impl NeighborCandidate {
             && self.site().is_in_run_of(other.site())
     }
 
-    /// Returns how sure it is that two stacks with a common bond share a swarm. `None` if they do not.
+    /// Returns how sure it is that two stacks share a swarm, given that they have something in common, such as a deploy
+    /// script or a network. From strong to weak: both have the same inventory (`Nodes`), one run of a script deploys
+    /// both (`Deployed`), or it is only probable (`Named`).
     pub fn tie(&self, other: &Self) -> Option<SameSwarmEvidence> {
         let own = &self.home;
         let others = &other.home;
         let has_same_name = !own.name.is_empty() && own.name == others.name;
+        // Deploys of one name are one stack, or alternatives, and so are no neighbors. Stacks are apart if they have
+        // different targets, inventories or environments.
         if has_same_name || self.site().is_apart_from(other.site()) {
             return None;
         }

@@ -176,8 +176,11 @@ impl StackTraits {
     /// Returns whether the two are the same stack for different environments, or alternatives of
     /// which only one is deployed.
     pub(super) fn is_variant_of(&self, other: &Self, tie: SameSwarmEvidence) -> bool {
-        let is_same_path = self.words != other.words && self.own_words == other.own_words;
-        // `blog` and `shop` can each be one `web` service with nginx. That is too little to overrule a common inventory.
+        // The paths differ only in words for an environment or a variant, as `traefik.yml` and `traefik-old.yml` do.
+        let differs_only_in_variant =
+            self.words != other.words && self.own_words == other.own_words;
+        // `blog` and `shop` can each be one `web` service with nginx. That is too little to overrule a common inventory
+        // (`Nodes`), unless the files are in one directory and nothing says that this one is deployed.
         let can_be_copy = tie != SameSwarmEvidence::Nodes
             || self.services.len().min(other.services.len()) > 1
             || (self.folder == other.folder && self.is_guessed);
@@ -189,10 +192,11 @@ impl StackTraits {
         }
 
         let one_contains_other = || self.is_part_of(other) || other.is_part_of(self);
+        // Both are named after the same service, as `traefik.yml` and `traefik-host.yml` are.
         let shares_namesake = || self.namesakes.iter().any(|it| other.namesakes.contains(it));
         let looks_like_copy =
             || self.is_draft_of(other) || self.is_like(other) || shares_namesake();
-        one_contains_other() || is_same_path || (can_be_copy && looks_like_copy())
+        one_contains_other() || differs_only_in_variant || (can_be_copy && looks_like_copy())
     }
 
     /// Returns whether nothing deploys either stack and they have the same services, as a draft and its original do.

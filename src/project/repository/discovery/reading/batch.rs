@@ -8,7 +8,8 @@ const MAX_DEPTH: usize = 8;
 /// The longest name of a variable, in bytes.
 const MAX_NAME: usize = 128;
 
-/// Returns a shell script with the same commands on the same lines.
+/// Translates a Windows batch file into a POSIX shell script with the same commands on the same lines, so that the line
+/// numbers in reports stay right.
 pub(crate) fn translate(script: &str) -> String {
     let mut translator = Translator::default();
     let mut translated = String::new();
@@ -16,6 +17,7 @@ pub(crate) fn translate(script: &str) -> String {
     while let Some(line) = lines.next() {
         let mut command = line.trim_end().to_owned();
         let mut line_count = 1;
+        // A `^` at the end of a line continues the command on the next.
         while command.ends_with('^')
             && let Some(next) = lines.next()
         {
@@ -71,7 +73,7 @@ impl Translator {
         if let Some(rest) = text.strip_prefix(')') {
             let closer = self.closers.pop().unwrap_or_default();
             return match strip_keyword(rest.trim_start(), "else") {
-                Some(body) => format!("else {}", self.body(body, "fi", depth)),
+                Some(body) => format!("else {}", self.translate_body(body, "fi", depth)),
                 None => closer.to_owned(),
             };
         }
@@ -81,7 +83,7 @@ impl Translator {
         match word.as_str() {
             // Labels can be reached with `goto`, so `exit` does not end the script.
             "" | "rem" | "goto" | "exit" | "setlocal" | "endlocal" => String::new(),
-            "set" => self.set(rest, depth),
+            "set" => self.translate_set(rest, depth),
             "if" => self.translate_if(rest, depth),
             "for" => self.translate_for(rest, depth),
             "call" => self.translate_command(rest, depth + 1),
@@ -94,18 +96,24 @@ impl Translator {
         }
     }
 
-    /// Translates the body of `if` or `for`, which is a command or starts a block.
-    fn body(&mut self, text: &str, closer: &'static str, depth: usize) -> String {
+    /// Translates the body of a batch file's `if` or `for` into the POSIX shell, and ends it with `closer`, which is
+    /// `fi` or `done`. The body is a command, a command in parentheses, or the `(` that opens a block. `depth` limits
+    /// the recursion.
+    fn translate_body(&mut self, text: &str, closer: &'static str, depth: usize) -> String {
         let command = match text.strip_prefix('(') {
             None => text,
             Some(inner) => {
                 let Some((first, rest)) = inner.split_once(')') else {
+                    // The block goes on, so the line with its `)` writes the closer.
                     self.closers.push(closer);
                     return self.translate_command(inner, depth + 1);
                 };
                 if let Some(other) = strip_keyword(rest.trim_start(), "else") {
                     let first = self.translate_command(first, depth + 1);
-                    return format!("{first} ; else {}", self.body(other, closer, depth + 1));
+                    return format!(
+                        "{first} ; else {}",
+                        self.translate_body(other, closer, depth + 1)
+                    );
                 }
                 first
             }
@@ -113,7 +121,10 @@ impl Translator {
         format!("{} ; {closer}", self.translate_command(command, depth + 1))
     }
 
-    fn set(&mut self, text: &str, depth: usize) -> String {
+    /// Translates the text after the `set` of a batch file, such as `TAG=1` or `"TAG=1" & docker …`, into the POSIX
+    /// shell. It becomes an `export`, because programs inherit all variables on Windows. `depth` limits the recursion.
+    fn translate_set(&mut self, text: &str, depth: usize) -> String {
+        // `/p` reads the value from the input, and `/a` calculates it.
         let computed = strip_keyword(text, "/p").or_else(|| strip_keyword(text, "/a"));
         let text = computed.unwrap_or(text);
         let (assignment, rest) = match text.strip_prefix('"') {
@@ -168,9 +179,11 @@ impl Translator {
             }
             None => "unknown".to_owned(),
         };
-        format!("if {condition} ; then {}", self.body(body, "fi", depth))
+        format!("if {condition} ; then {}", self.translate_body(body, "fi", depth))
     }
 
+    /// Translates the text after the `for` of a batch file, such as `%%f in (*.yml) do …`, into a loop of the POSIX
+    /// shell. Returns the empty string if it has another form. `depth` limits the recursion.
     fn translate_for(&mut self, text: &str, depth: usize) -> String {
         let parts = text.split_once("%%").and_then(|(options, rest)| {
             let (_, from_list) = rest.split_once('(')?;
@@ -182,10 +195,12 @@ impl Translator {
         let (option, _) = split_word(options);
         let list = match option.to_ascii_lowercase().as_str() {
             "" => self.words(&list.replace(',', " ")),
+            // `/d` matches only directories, as a final slash does in the shell.
             "/d" => format!("{}/", self.words(list.trim())),
+            // Options such as `/f` and `/r` parse files or walk directories, which is not modeled.
             _ => "$(unknown)".to_owned(),
         };
-        format!("for {name} in {list} ; do {}", self.body(body, "done", depth))
+        format!("for {name} in {list} ; do {}", self.translate_body(body, "done", depth))
     }
 
     /// Returns the first spelling of a variable. Names are case-insensitive on Windows.
@@ -193,7 +208,8 @@ impl Translator {
         self.spellings.entry(name.to_ascii_lowercase()).or_insert_with(|| name.to_owned()).clone()
     }
 
-    /// Translates variables and paths, and removes the meaning that characters have only in the shell.
+    /// Translates the words of a batch command into the POSIX shell: `stacks\%NAME%.yml` becomes `stacks/${NAME}.yml`.
+    /// Batch's escape character `^` is dropped, and characters that are special only in the shell are escaped.
     fn words(&mut self, text: &str) -> String {
         let mut words = String::new();
         let mut rest = text;
@@ -218,8 +234,10 @@ impl Translator {
         if words.matches('"').count() % 2 == 1 { words + "\"" } else { words }
     }
 
-    /// Translates the variable after `sign`, and returns it with the text that follows it.
+    /// Translates a batch variable, `%NAME%` or `!NAME!`, into the POSIX shell. `text` starts after the opening `sign`.
+    /// Returns the translation and the text after the variable, or `None` if the sign is an ordinary character.
     fn variable<'t>(&mut self, sign: char, text: &'t str) -> Option<(String, &'t str)> {
+        // Arguments and loop variables, such as `%1`, `%*`, `%~dp0` and `%%f`, have no closing sign.
         if sign == '%' && text.starts_with(|it: char| it.is_ascii_digit() || "%~*".contains(it)) {
             return parameter(text.trim_prefix('%'));
         }
@@ -227,6 +245,7 @@ impl Translator {
         let end = text.bytes().take(MAX_NAME).position(|it| char::from(it) == sign)?;
         let name = &text[..end];
         let rest = &text[end + 1..];
+        // Two signs can also be unrelated, as in `echo Done! Really!`.
         if name.is_empty() || name.contains(' ') {
             return None;
         }
@@ -234,6 +253,7 @@ impl Translator {
         let value = if name.eq_ignore_ascii_case("cd") {
             "${PWD}".to_owned()
         } else if name.contains(|it: char| !it.is_ascii_alphanumeric() && it != '_') {
+            // Substrings and replacements, such as `%TAG:~0,7%`, are not evaluated.
             "$(unknown)".to_owned()
         } else {
             format!("${{{}}}", self.spelling(name))
@@ -242,11 +262,16 @@ impl Translator {
     }
 }
 
-/// Translates an argument or a loop variable with its modifiers, such as `~dp0` or `~nf`.
+/// Translates an argument or a loop variable of a batch file into the POSIX shell, and returns it with the text that
+/// follows. `text` starts after the `%` or `%%`.
+///
+/// Modifiers after a `~` select parts of a path: `d` the drive, `p` the directory, `n` the name, `x` the extension, and
+/// `f` all of it. For example, `~dp0` is the directory of the script.
 fn parameter(text: &str) -> Option<(String, &str)> {
     let (modifiers, rest) = match text.strip_prefix('~') {
         None => ("", text),
         Some(rest) => {
+            // A name must follow the modifiers: in `%%~f`, the `f` is the variable itself.
             let modifiers = ["dpnx", "dp", "nx", "n", "f"].into_iter().find(|modifiers| {
                 let name = rest.strip_prefix(modifiers).unwrap_or_default();
                 name.starts_with(|it: char| it.is_ascii_alphanumeric())
@@ -256,6 +281,7 @@ fn parameter(text: &str) -> Option<(String, &str)> {
     };
 
     let name = rest.chars().next().filter(|it| it.is_ascii_alphanumeric() || *it == '*')?;
+    // `%*` stands for all arguments, like the shell's `$@`.
     let name = if name == '*' { '@' } else { name };
     let value = match modifiers {
         "dp" => format!("$(dirname ${{{name}}})/"),

@@ -22,6 +22,9 @@ use crate::repository::discovery::reading::stack_file::StackFile;
 use crate::repository::disk;
 use crate::repository::disk::walk::link_target;
 
+/// The maximum size of a compiled regular expression.
+const MAX_REGEX_BYTES: usize = 10 << 20;
+
 /// The files of a repository, searchable by the paths that scripts use. Variables of this type are called `world`.
 ///
 /// A [`Tree`] knows only exact paths. In a script, a path can have unknown parts, or refer to a copy on a server.
@@ -231,8 +234,8 @@ impl<'t> DiscoveryFiles<'t> {
         self.scripts.get(path).map(String::as_str)
     }
 
-    /// Returns the path and the text of each workflow in `directory` that mentions the workflow or the action at the path
-    /// `used`. Only those become inputs of the script that asks.
+    /// Returns the path and the text of each workflow in `directory` that may call the reusable workflow or the action
+    /// at the path `used`, as in `uses: ./.github/workflows/deploy.yml`.
     pub(crate) fn callers(&self, directory: &str, used: &str) -> Vec<(&String, &String)> {
         self.note(|| FileLookup::Callers {
             directory: directory.to_owned(),
@@ -243,6 +246,7 @@ impl<'t> DiscoveryFiles<'t> {
         let near = self.workflows.iter().filter(|(file, _)| path::folder(file) == directory);
         let callers: Vec<_> =
             near.filter(|(_, text)| spellings.iter().any(|it| text.contains(it))).collect();
+        // The cached result of the script that asks depends on these workflows, but not on the others.
         for (file, _) in &callers {
             self.note(|| FileLookup::Script((*file).clone()));
         }
@@ -285,25 +289,27 @@ impl<'t> DiscoveryFiles<'t> {
         self.missing.get_or_init(|| self.pattern_of_missing()).as_deref()
     }
 
-    /// Compiles the names of the files and directories that stack files need and the tree lacks, if there are any.
+    /// Returns a regular expression for the names of the files that stack files refer to and the repository lacks, such
+    /// as an uncommitted `env_file`, and of their missing directories. A script that mentions one may create it.
+    /// Returns `None` if nothing is missing.
     fn pattern_of_missing(&self) -> Option<Arc<Regex>> {
-        const MAX_BYTES: usize = 10 << 20;
-
         let needed = self.stack_files.iter().flat_map(|(own, summary)| {
             summary.files.iter().map(|it| path::join(path::folder(own), it))
         });
 
         let mut names = BTreeSet::new();
+        // For a path with a variable, it is not known which file is meant.
         for file in needed.filter(|it| !self.tree.has(it) && !it.contains('$')) {
             let absent = path::ancestors(&file).into_iter().take_while(|it| !self.has_folder(it));
             names.extend(absent.map(|it| whole_word(path::name(&it))));
-            // A loop can write the files of a directory without naming them.
+            // A loop can write the files of a directory without naming them, as in `conf/$name`.
             names.insert(format!("{}/[$]", regex::escape(path::name(path::folder(&file)))));
         }
 
+        // An empty pattern would match any text. The root has no name, so its `/$` would match in any directory.
         let names: Vec<_> =
             names.into_iter().filter(|it| !it.is_empty() && !it.starts_with('/')).collect();
-        if names.is_empty() { None } else { compiled(names.join("|"), MAX_BYTES) }
+        if names.is_empty() { None } else { compiled(names.join("|"), MAX_REGEX_BYTES) }
     }
 
     /// Returns every directory that contains a file, sorted.
@@ -566,12 +572,13 @@ impl<'t> DiscoveryFiles<'t> {
             let only = PathMatch { path: wanted.to_owned(), values: Vec::new() };
             return if found { vec![only] } else { Vec::new() };
         }
+        // The paths of the repository are relative to its root, so an absolute pattern matches none.
         if wanted.starts_with('/') {
             return Vec::new();
         }
         self.note(|| FileLookup::Matching(wanted.to_owned(), among));
 
-        // Few paths have the right ends, and without one the regular expression need not be compiled.
+        // Few paths have the literal prefix and suffix of the pattern. Without any, it need not be compiled.
         let near = self.with_ends_of(wanted, among);
         if near.is_empty() {
             return Vec::new();
@@ -686,7 +693,8 @@ pub(crate) fn is_match(wanted: &str, path: &str) -> bool {
     path_matcher(wanted)(path)
 }
 
-/// Returns a test like [`is_match`], which prepares `wanted` only once for many paths.
+/// Returns a test of whether a path matches `wanted`, which can have globs and unknown parts, as `stacks/$NAME/*.yml`
+/// does. Unlike [`is_match`], it prepares `wanted` only once for many paths.
 pub fn path_matcher(wanted: &str) -> impl Fn(&str) -> bool {
     let is_literal = placeholder::is_known(wanted) && !has_glob(wanted);
     let literal_ends = LazyCell::new(move || ends(wanted));
@@ -696,6 +704,8 @@ pub fn path_matcher(wanted: &str) -> impl Fn(&str) -> bool {
         if is_literal {
             return wanted == path;
         }
+        // The literal prefix and suffix rule out most paths before the regular expression is compiled. The suffix loses
+        // its leading slash, because `**/` also matches zero directories.
         let (start, end) = *literal_ends;
         path.starts_with(start)
             && path.ends_with(end.trim_start_matches('/'))
@@ -722,13 +732,15 @@ pub fn is_specific(path: &str) -> bool {
     })
 }
 
-/// Compiles a path to a regular expression. Also returns the variable of each capture group.
+/// Compiles a path with globs and unknown parts, such as `stacks/$NAME/*.yml`, to a regular expression. Each named
+/// variable becomes a capture group, and the names are returned in that order. Other unknown parts, such as the output
+/// of a command, are matched but not captured.
 fn compile(wanted: &str) -> Option<(Arc<Regex>, Vec<String>)> {
     let mut pattern = "^".to_owned();
     let mut names = Vec::new();
     for part in placeholder::parts(wanted) {
         match part {
-            StringPart::Known(it) => glob(it, &mut pattern),
+            StringPart::Known(it) => push_glob_as_regex(it, &mut pattern),
             StringPart::Variable("", _)
             | StringPart::Content(_)
             | StringPart::Excerpt(_)
@@ -745,13 +757,15 @@ fn compile(wanted: &str) -> Option<(Arc<Regex>, Vec<String>)> {
     }
 
     pattern.push('$');
-    Some((compiled(pattern, 10 << 20)?, names))
+    Some((compiled(pattern, MAX_REGEX_BYTES)?, names))
 }
 
-fn glob(text: &str, pattern: &mut String) {
+/// Translates the shell glob `text` into a regular expression, and appends that to `pattern`.
+fn push_glob_as_regex(text: &str, pattern: &mut String) {
     let mut rest = text.chars();
     while let Some(it) = rest.next() {
         match it {
+            // `**/` matches any number of directories, including none.
             '*' if rest.as_str().starts_with("*/") => {
                 rest.next();
                 rest.next();
@@ -761,6 +775,7 @@ fn glob(text: &str, pattern: &mut String) {
             '?' => pattern.push_str("[^/]"),
             '[' if rest.as_str().contains(']') => {
                 let inner: String = rest.by_ref().take_while(|it| *it != ']').collect();
+                // In a class, a regular expression gives `\` and `[` a meaning, and negates with `^` instead of `!`.
                 let inner = inner.replace('\\', "\\\\").replace('[', "\\[");
                 let inner = inner.strip_prefix('!').map_or(inner.clone(), |it| format!("^{it}"));
                 pattern.extend(["[", &inner, "]"]);

@@ -57,7 +57,7 @@ pub(crate) fn scan(text: &str) -> Option<StackFile> {
             skipped_key_column = item.starts_with(['|', '>']).then_some(column);
             continue;
         };
-        let value = plain(value)?;
+        let value = single_line_value(value)?;
         if item.is_some() {
             summary.item(&path, "")?;
         }
@@ -104,11 +104,13 @@ fn pair(text: &str) -> Option<(&str, &str)> {
     (rest.is_empty() || rest.starts_with(' ')).then(|| (&text[..end], rest.trim()))
 }
 
-/// Returns a value without its comment, or `None` if it may continue on the next line or needs the
-/// parser.
-fn plain(value: &str) -> Option<&str> {
+/// Returns the YAML value after a key without its comment, and the empty string for a null. Returns `None` if it may
+/// continue on the next line, or needs the real parser.
+fn single_line_value(value: &str) -> Option<&str> {
+    // Most values have no `#`, and the search for one byte is the faster test.
     let comment = if value.as_bytes().contains(&b'#') { value.find(" #") } else { None };
     let value = match comment {
+        // In a quoted value, the `#` may be a part of the text.
         Some(at) if !value.starts_with(['"', '\'']) => value[..at].trim_end(),
         _ => value,
     };
@@ -116,15 +118,16 @@ fn plain(value: &str) -> Option<&str> {
         return Some("");
     }
 
-    let ends = match value.chars().next() {
+    let is_complete = match value.chars().next() {
         Some('#') => return Some(""),
         Some('{') => value.ends_with('}'),
         Some('[') => value.ends_with(']'),
         Some(quote @ ('"' | '\'')) => value.len() > 1 && value.ends_with(quote),
+        // Anchors, aliases, tags and YAML's other indicators are left to the parser.
         Some('&' | '*' | '!' | '?' | '%' | '@' | '`') => false,
         _ => true,
     };
-    ends.then_some(value)
+    is_complete.then_some(value)
 }
 
 #[derive(Default)]
@@ -139,8 +142,11 @@ struct Scan {
 }
 
 impl Scan {
-    /// Records a key and its value at `path`. Returns `None` if the value needs the YAML parser.
+    /// Adds one `key: value` line of a stack file to the summary. `path` has the enclosing keys, such as
+    /// `["services", "web"]`. Returns `None` if the value needs the YAML parser.
     fn pair(&mut self, path: &[&str], key: &str, value: &str) -> Option<()> {
+        // The scanner reads only keys that have their own lines. It cannot look into `{…}` or `[…]`, so it gives up if
+        // such a value might have something that the summary needs.
         let is_flow = value.starts_with(['{', '[']);
         match path {
             [] if key == "services" => return value.is_empty().then_some(()),
@@ -153,6 +159,7 @@ impl Scan {
             ["services", _, "deploy"] => self.deploy_key(key, value)?,
             ["services", _, "env_file"] if key == "path" => self.env_files.push(unquoted(value)),
             ["secrets" | "configs" | "networks"] => {
+                // A new object starts, which has not been counted as a sign of Swarm yet.
                 self.is_overlay = false;
                 return (!is_flow).then_some(());
             }
@@ -178,19 +185,25 @@ impl Scan {
         }
     }
 
-    /// Records a key of the current service. Returns `None` if the value needs the YAML parser.
+    /// Adds a key of the current service to the summary of a stack file. Returns `None` if the value needs the YAML
+    /// parser.
     fn service_key(&mut self, key: &str, value: &str) -> Option<()> {
         let service = self.services.last_mut()?;
         service.has_image |= key == "image";
         service.has_build |= key == "build";
+        // Keys such as `image` and `ports` tell a Compose service from the `services` of other file formats.
         service.is_known |= KEYS.contains(&key);
 
         match key {
+            // The image can come from the extended service, which only the parser's summary allows for.
             "extends" => return None,
+            // The summary needs the contents of these keys, and the scanner cannot look into `{…}` or `[…]`.
             "deploy" | "configs" | "env_file" if value.starts_with(['{', '[']) => return None,
+            // YAML may take this value for a number, and not for a path.
             "env_file" if value.parse::<f64>().is_ok() => return None,
             "env_file" if !value.is_empty() => self.env_files.push(unquoted(value)),
             "deploy" => {
+                // Start counting the keys on the following lines, because an empty `deploy` is a sign of Swarm.
                 service.deploy = value.is_empty().then_some(0);
                 self.stack_file.has_deploy = true;
             }
@@ -225,7 +238,7 @@ impl Scan {
             ["services", _, "configs"] => self.stack_file.signs += 1,
             ["services", _, "env_file"] if value.starts_with('{') => return None,
             ["services", _, "env_file"] if !value.is_empty() => {
-                self.env_files.push(unquoted(plain(value)?));
+                self.env_files.push(unquoted(single_line_value(value)?));
             }
             [] | ["services" | "networks" | "secrets" | "configs"] | ["services", _] => {
                 return None;

@@ -143,6 +143,7 @@ impl<'t> Lexer<'t> {
         } else if self.eat("{") || self.eat("@{") {
             Kind::Block(self.tokens())
         } else if self.eat("@\"\n") {
+            // The text of a here-string, in either kind of quotes, is not evaluated.
             self.skip_past("\n\"@");
             Kind::Word(UNKNOWN.to_owned())
         } else if self.eat("@'\n") {
@@ -290,10 +291,13 @@ fn arguments(tokens: &[Token]) -> Vec<String> {
     words
 }
 
-/// Translates an expression into the words of its elements.
+/// Translates a PowerShell expression into words of the POSIX shell, one for each element. For example,
+/// `@("a.yml", "b.yml")` gives two words, and `$dir + "/a.yml"` gives one.
 fn value(tokens: &[Token]) -> Vec<String> {
+    // Only the first stage of a pipeline is translated.
     let tokens = tokens.split(|it| matches!(it.kind, Kind::Pipe)).next().unwrap_or_default();
     let words = arguments(tokens);
+    // A bare word, such as `Join-Path`, starts a command.
     if let Some(first) = tokens.first().and_then(Token::word)
         && first.starts_with(char::is_alphabetic)
     {
@@ -305,7 +309,7 @@ fn value(tokens: &[Token]) -> Vec<String> {
     let is_sum = words.iter().any(|it| it == "+");
     let operands = words.into_iter().filter(|it| it != "+");
 
-    // `+` joins lists into a longer list, and strings into one word.
+    // Operators such as `-replace` are not evaluated. `+` joins strings into one word, and lists into a longer list.
     if has_operator && !is_list {
         vec![UNKNOWN.to_owned()]
     } else if is_sum && !is_list {
@@ -315,7 +319,9 @@ fn value(tokens: &[Token]) -> Vec<String> {
     }
 }
 
-/// Translates the result of a command that works with paths. Its `words` start with the command.
+/// Translates the result of a PowerShell command that works with paths into one word of the POSIX shell. For example,
+/// `Get-ChildItem stacks` becomes `stacks/*`. The result of any other command is unknown. `words` start with the
+/// command.
 fn command_result(command: &str, words: &[String]) -> String {
     let has = |option: &str| words.iter().any(|it| it.eq_ignore_ascii_case(option));
     let paths: Vec<&str> =
@@ -351,12 +357,14 @@ impl Writer {
         self.script.extend([command, " ; "]);
     }
 
+    /// Splits PowerShell `tokens` into statements, and writes the equivalent of each in the POSIX shell.
     fn statements(&mut self, mut tokens: &[Token]) {
         while let [first, rest @ ..] = tokens {
             let keyword = first.word().unwrap_or_default().to_ascii_lowercase();
             let is_compound = COMPOUND.contains(&keyword.as_str());
 
-            // The block of a compound statement can start on the next line.
+            // A statement ends with its block or its line. After a keyword such as `if` or `foreach`, the block can
+            // start on the next line.
             let end = tokens.iter().position(|token| match token.kind {
                 Kind::Block(_) => true,
                 Kind::End => !is_compound,
@@ -366,9 +374,11 @@ impl Writer {
 
             match after.first().map(|it| &it.kind) {
                 Some(Kind::Block(block)) => self.compound(first.line, &keyword, head, block),
+                // `param(…)` declares the arguments of a script or a function.
                 _ if keyword == "param" => self.parameters(rest.first()),
                 _ => self.simple(head),
             }
+            // Go on after the block or the separator.
             tokens = after.get(1..).unwrap_or_default();
         }
     }
@@ -468,6 +478,7 @@ fn as_export(words: &[String]) -> Option<String> {
     let (command, arguments) = words.split_first()?;
     let mut arguments = arguments.iter().map(|it| it.replace('"', ""));
     let name = match command.to_ascii_lowercase().as_str() {
+        // The lexer has dropped `[Environment]`, like any type in brackets.
         "::setenvironmentvariable" => arguments.next()?,
         "invoke-expression" | "iex" => arguments.find(|it| it.contains("env:"))?,
         "set-item" | "si" | "new-item" | "ni" | "set-content" => arguments.find_map(|path| {

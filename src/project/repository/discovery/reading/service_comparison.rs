@@ -29,10 +29,11 @@ pub(crate) fn builds_image(world: &DiscoveryFiles, file: &str) -> bool {
     text.contains("build") && !services_where(&text, |it| it.has_build).is_empty()
 }
 
-/// Whether a file leaves its images to another file. A single missing image is a mistake, unless another file has that
-/// service.
+/// Whether a file is meant to be merged into another, which supplies the images of its services.
 pub(crate) fn is_override(world: &DiscoveryFiles, file: &str) -> bool {
     let lacking = services_where(&world.stack_text(file), |it| !it.has_image);
+    // Several services and no image at all are taken to be intended. Otherwise, an image may just have been forgotten,
+    // so another file must have one for such a service.
     if lacking.len() > 1 && world.stack_files.get(file).is_some_and(|it| it.lacks_images) {
         return true;
     }
@@ -45,6 +46,7 @@ pub(crate) fn is_override(world: &DiscoveryFiles, file: &str) -> bool {
         .partition(|it| path::folder(it) == path::folder(file));
     near.into_iter().chain(far).any(|other| {
         let text = world.stack_text(other);
+        // The search of the text saves parsing a file that cannot have the service.
         lacking.iter().any(|it| text.contains(it))
             && !services_where(&text, |it| it.has_image).is_disjoint(&lacking)
     })

@@ -72,6 +72,8 @@ impl SettingsFile {
         Self::read_all(path, files).map(|(file, _)| file)
     }
 
+    /// Reads the settings file at the absolute `path`, with the schemas that its policies name. Also returns its keys
+    /// about deploys, which [`SettingsFile`] does not hold. An invalid entry is listed in `mistakes`, and is no `Err`.
     fn read_all(path: PathBuf, files: &dyn Files) -> Result<(Self, DeploySettings), Unreadable> {
         let bytes = files.read(&path)?;
         if bytes.len() > MAX_SIZE {
@@ -207,12 +209,14 @@ impl SettingsCache {
         Ok(self.configuration(folder, files)?.map(|it| it.file.clone()))
     }
 
-    /// Like [`Self::of`], with all keys.
+    /// Returns the nearest `swarm-plan.toml` in or above the absolute path `folder`. The search ends at the root of the
+    /// Git repository. Unlike [`Self::of`], the result also has the keys about deploys.
     pub fn configuration(
         &mut self,
         folder: &Path,
         files: &dyn Files,
     ) -> Result<Option<Arc<ProjectSettings>>, (PathBuf, Unreadable)> {
+        // The caller has chosen one settings file for all directories.
         if let Some(path) = self.only.clone() {
             return self.read(path, files).map(Some);
         }
@@ -233,6 +237,7 @@ impl SettingsCache {
         Ok(found)
     }
 
+    /// Reads the settings file at `path`, or returns it from the cache.
     fn read(
         &mut self,
         path: PathBuf,

@@ -264,7 +264,12 @@ impl StackFile {
         })
     }
 
+    /// Summarizes a parsed stack file from its top-level mapping and its `services`.
+    ///
+    /// `signs` counts the hints that the file is meant for Swarm and not for Compose. External secrets and configs, and
+    /// overlay networks, exist only in a swarm. `attachable` is an option of overlay networks.
     fn of(root: &Map, services: &Map) -> Self {
+        // `lacks_images` holds until a service has an image or a build.
         let mut stack_file = Self { has_services: true, lacks_images: true, ..Self::default() };
         for service in services.entries.iter().filter_map(|it| it.node.as_map()) {
             stack_file.add_service(service);
@@ -285,20 +290,25 @@ impl StackFile {
         stack_file
     }
 
+    /// Adds one service to the summary of a stack file: where its image comes from, which hints it gives that the file
+    /// is meant for Swarm (`signs`), and which env files it needs.
     fn add_service(&mut self, service: &Map) {
         let has_image = service.get("image").is_some();
         let has_build = service.get("build").is_some();
         self.builds |= has_build && !has_image;
+        // Without any of these keys, another file must supply the image.
         self.is_partial |= !has_image && !has_build && service.get("extends").is_none();
         self.lacks_images &= !has_image && !has_build;
 
         let deploy = service.get("deploy");
         self.has_deploy |= deploy.is_some();
         self.signs += signs(service);
+        // A key such as `deploy.placement` proves that the file is for Swarm. The exception is `mode: replicated`,
+        // which Compose reads too, and which only counts as one more hint.
         for (key, value) in SWARM.iter().filter_map(|key| Some((key, deploy?.get(key)?))) {
-            let is_shared = is_default_mode(key, value.as_text().unwrap_or_default());
-            self.is_for_swarm |= !is_shared;
-            self.signs += usize::from(is_shared);
+            let is_read_by_compose = is_default_mode(key, value.as_text().unwrap_or_default());
+            self.is_for_swarm |= !is_read_by_compose;
+            self.signs += usize::from(is_read_by_compose);
         }
 
         if let Some(files) = service.get("env_file") {

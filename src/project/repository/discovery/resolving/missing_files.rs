@@ -127,6 +127,8 @@ struct GeneratedFiles<'a> {
 }
 
 impl<'a> GeneratedFiles<'a> {
+    /// Indexes the files that scripts write: the names of all, and the paths and sources of those that a deploying
+    /// script generates from other files, as in `envsubst < stack.yml > out.yml`.
     fn of(facts: &'a ScriptFacts) -> Self {
         let names = facts.made.iter().map(|it| path::name(&it.file.path)).collect();
         let mut index = Self { names, ..Self::default() };
@@ -136,6 +138,7 @@ impl<'a> GeneratedFiles<'a> {
         for made in derived.filter(|it| deploying.contains(&it.by)) {
             let sources: Vec<_> = made.from.sources.iter().filter_map(possible_paths).collect();
             let mut paths = possible_paths(&made.file).unwrap_or_default();
+            // A file that is made from itself must exist beforehand, so it does not count as generated.
             paths.retain(|path| !sources.iter().any(|it| it.contains(path)));
 
             index.paths.entry(&made.by).or_default().extend(paths);

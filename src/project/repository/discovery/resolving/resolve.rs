@@ -111,6 +111,11 @@ impl Reading {
     }
 }
 
+/// Matches the paths in one deploy command with the files of the repository, and returns the stacks that it can deploy.
+/// `-c "stacks/$1.yml"`, for example, gives one for each file in `stacks`.
+///
+/// Each combination of files that the arguments can mean is a *reading*. `steps` are the commands of unknown effect
+/// that may edit the files first.
 pub(crate) fn resolve(
     world: &DiscoveryFiles,
     facts: &ScriptFacts,
@@ -121,6 +126,8 @@ pub(crate) fn resolve(
     let reader =
         Resolver { world, facts, deploy, exceeded_limits: resolved.exceeded_limits.clone() };
     for reading in reader.readings() {
+        // The files cannot be checked if the first is missing, one is a template, or only overrides were found. The
+        // result then names the missing file.
         let lacks_base = reading.is_unusable || reader.lacks_images(&reading.files);
         if lacks_base && let Some(missing) = reading.missing.clone() {
             resolved.incomplete.push((reading.files, missing));
@@ -157,13 +164,16 @@ impl Resolver<'_, '_> {
     fn readings(&self) -> Vec<Reading> {
         let mut readings = vec![Reading { others: self.deploy.others, ..Reading::default() }];
         for wanted in &self.deploy.files {
-            readings = self.wanted(readings, wanted, 0);
+            readings = self.extend_with_argument(readings, wanted, 0);
         }
         readings
     }
 
-    /// Extends each of the `readings` with one file argument of the command.
-    fn wanted(
+    /// Extends the `readings`, which are the combinations of files that the deploy command's earlier `-c` arguments can
+    /// mean, with the next argument. One that matches several files multiplies them, up to a limit.
+    ///
+    /// `depth` counts the generated files that were followed to their sources.
+    fn extend_with_argument(
         &self,
         readings: Vec<Reading>,
         wanted: &StackFileArgument,
@@ -376,13 +386,14 @@ impl Resolver<'_, '_> {
                 && self.world.tree.text(sender).is_some_and(|it| locate::sends(&it, file)))
     }
 
-    /// Returns the stack file that the script probably sends to the path `wanted` in a way that was not followed, such as
-    /// in a variable. It is the only one of that name which the script mentions.
+    /// Guesses which stack file the deploying script sends to the path `wanted`, if it writes that path in a way that
+    /// was not followed, such as through a variable. The script must mention exactly one stack file of that name.
     fn sent_file(&self, source: &ScriptPath, wanted: &str) -> Option<String> {
         let name = path::name(wanted);
         let target = likely_path(source, wanted);
         let writes_target = |made: &GeneratedFile| {
             made.by == self.deploy.path
+                // This cheap test saves joining most paths.
                 && made.file.path.ends_with(name)
                 && likely_path(&made.file, &made.file.path) == target
         };
@@ -455,11 +466,14 @@ impl Resolver<'_, '_> {
 
         let mut found = self.find(source, wanted, SearchAmong::Files);
         let extension = path::name(wanted).rsplit_once('.').map(|(_, it)| it);
+        // A pattern such as `*.json` can match real stacks that nothing else finds, so a cut in its matches is
+        // reported. YAML files have been searched already.
         if extension.is_some_and(|it| placeholder::is_known(it) && !is_yaml(wanted)) {
             found = self.exceeded_limits.take(Limit::FileCombinations, found).collect();
         } else {
             found.truncate(MAX_GUESSES);
         }
+        // An ending such as `.bak` or `.disabled` takes a file out of use.
         found.retain(|it| !is_disabled(&it.path));
         found.retain(|file| {
             let text = self.world.tree.text(&file.path);
@@ -486,8 +500,10 @@ impl Resolver<'_, '_> {
         last.filter(|made| has_other_sources(made, &target))
     }
 
-    /// Like [`Self::made_by_own_script`], but searches all scripts for a path in a directory that the repository lacks,
-    /// such as `/srv/wiki/stack.yml`. Of several, the one nearest to the deploying script wins, as in the same role.
+    /// Returns the command of any script that generates the deployed file `wanted` from other files, if that is in a
+    /// directory that the repository lacks, such as `/srv/wiki/stack.yml`.
+    ///
+    /// Of several, the one in the script nearest to the deploying one wins, such as a task of the same Ansible role.
     fn made_at_same_path(&self, source: &ScriptPath, wanted: &str) -> Option<&GeneratedFile> {
         let target = likely_path(source, wanted);
         let folder = path::folder(&target);
@@ -506,8 +522,8 @@ impl Resolver<'_, '_> {
         nearest.filter(|made| has_other_sources(made, &target))
     }
 
-    /// Like [`Self::made_by_own_script`], but searches all scripts, by the name of the file. Of several, the path that
-    /// ends most like the wanted one wins.
+    /// Returns the command of any script that generates a file with the name of the deployed file `wanted` from other
+    /// files. Of several, the one whose path ends most like `wanted` wins.
     fn made_by_any_script(&self, source: &ScriptPath, wanted: &str) -> Option<&GeneratedFile> {
         let target = likely_path(source, wanted);
         let folder = path::folder(&target);
@@ -522,6 +538,7 @@ impl Resolver<'_, '_> {
         namesakes.sort_by_cached_key(|GeneratedFile { file, .. }| {
             path::shared_ending(&likely_path(file, &file.path), &target)
         });
+        // Many stacks have a `stack.yml`, so skip the commands that write one for another directory or another stack.
         let best = namesakes.into_iter().rfind(|made| {
             !self.is_made_elsewhere(made, folder) && !self.is_copied_elsewhere(made, folder, name)
         });
@@ -592,9 +609,12 @@ impl Resolver<'_, '_> {
         has_known_source.then_some(readings)
     }
 
-    /// Returns the variables that the files of a reading get, from the deploy and from the commands that render them.
+    /// Returns the variables that the stack files of `reading` get, from the deploy command and from the programs that
+    /// replace variables before it, such as `envsubst`. A reading is one combination of files that the command can
+    /// mean.
     fn exported(&self, reading: &Reading) -> ExportedEnvironment {
         let mut exported = self.deploy.exported();
+        // Each such *rendering* has its own environment, and applies to the file with its index.
         if !reading.renderings.is_empty() {
             let of_file = |index| {
                 let own = reading.renderings.iter().filter(|(file, _)| *file == index);
@@ -608,6 +628,7 @@ impl Resolver<'_, '_> {
             exported = exported.after(&files.collect::<Vec<_>>());
         }
 
+        // Compose has loaded these files to print the stack, as in `docker compose --env-file prod.env config`.
         for file in &reading.env_files {
             Arc::make_mut(&mut exported.loaded)
                 .add_files(&[LoadedFile::new(file, EnvFileSyntax::Compose)]);
@@ -648,7 +669,9 @@ impl Resolver<'_, '_> {
         readings
     }
 
-    /// Extends `reading` with one of the files that `output` joins. It `continues` the last file, unless it is the first.
+    /// Extends `reading`, a combination of files that the deploy command can mean, with one part of a concatenated
+    /// text, such as `anchors.yml` in `cat anchors.yml stack.yml | docker stack deploy -c - shop`. `continues` says
+    /// that the part directly follows the previous file.
     ///
     /// Docker gets its text whatever that is, so it need not look like a stack file. Often it has only anchors.
     fn joined_part(
@@ -667,6 +690,7 @@ impl Resolver<'_, '_> {
         };
 
         for reading in &mut readings {
+            // No file was added, so the part was not found.
             if reading.files.len() == index {
                 reading.lacks_joined_part = true;
             } else if continues {
@@ -676,8 +700,10 @@ impl Resolver<'_, '_> {
         readings
     }
 
-    /// Returns the one file at the path `wanted`, if it is no stack file by itself and no script generates it.
+    /// Returns the file at the path `wanted` if it is only a piece of a stack file, such as a list of anchors that
+    /// `cat` puts in front of the services. Returns `None` for a whole stack file, or if several files match.
     fn fragment(&self, source: &ScriptPath, wanted: &str) -> Option<PathMatch> {
+        // `"$1"` can be any file. For a template or a generated file, Docker does not get the committed text.
         if is_arbitrary(wanted)
             || is_template(wanted)
             || self.made_by_own_script(source, wanted).is_some()
@@ -694,7 +720,10 @@ impl Resolver<'_, '_> {
         (!self.world.stack_files.contains_key(&file.path)).then_some(file)
     }
 
-    /// Extends `reading` with one input of a program, if that is a stack file or a template.
+    /// Extends `reading`, a combination of files that the deploy command can mean, with one input of the program that
+    /// prints the stack, such as the `stack.yml` of `envsubst < stack.yml | docker stack deploy -c - shop`.
+    ///
+    /// A program can also read files that are no part of the stack, such as its values. Those are left out.
     fn program_input(
         &self,
         mut reading: Reading,
@@ -706,10 +735,13 @@ impl Resolver<'_, '_> {
         let is_stack = !self.find(source, &wanted, SearchAmong::StackFiles).is_empty()
             || self.is_unlisted_stack(output, source, &wanted);
         let is_made = self.made_by_own_script(source, &wanted).is_some();
+        // A generated file is followed to its sources. A YAML file that the repository lacks may be a missing stack
+        // file.
         if is_stack || is_made || (is_yaml(&wanted) && self.is_absent(source, &wanted)) {
             return self.extend_with_path(reading, source, depth + 1);
         }
 
+        // Any other template must be rendered first, so the stack cannot be checked.
         if is_template(&wanted) {
             reading.missing.get_or_insert(wanted);
             reading.is_unusable = true;
@@ -736,12 +768,16 @@ impl Resolver<'_, '_> {
             return output.processing.filters == [["template"]] && self.has_services(&file);
         }
 
-        (!output.is_changed && output.sources.len() == 1)
+        // With `cat shop.yml | docker stack deploy -c - shop`, Docker gets the file whatever it contains.
+        let is_passed_unchanged = !output.is_changed && output.sources.len() == 1;
+        // Otherwise, it must have a name such as `stack.yml` or `compose.yml`, or the content of a stack file.
+        is_passed_unchanged
             || kind_of(path::name(&file).as_ref()).is_some()
             || self.world.tree.text(&file).and_then(|it| StackFile::read(&it)).is_some()
     }
 
-    /// Returns the evidence that the deploy reads more than the files of `reading`.
+    /// Returns the reason to believe that Docker gets more than the files of `reading`, which is one combination of
+    /// files that the deploy command can mean. Returns `None` if they seem to be the whole stack.
     fn partial(&self, reading: &Reading) -> Option<PartialStack> {
         if let Some(reason) = &self.deploy.partial {
             return Some(PartialStack::Unread(reason.clone()));
@@ -750,6 +786,8 @@ impl Resolver<'_, '_> {
             return Some(PartialStack::MissingFile(placeholder::display_with_wildcards(missing)));
         }
 
+        // Files without images are overrides. If a variable has selected them, as in `-c "stacks/$1.yml"`, or a program
+        // prints them, their base may be added in a way that was not followed.
         if !reading.values.is_empty() && self.lacks_images(&reading.files) {
             let reason = format!("a variable in `{}` selects the file", self.deploy.path);
             return Some(PartialStack::WithoutImages(reason));
@@ -952,7 +990,9 @@ impl Resolver<'_, '_> {
         facts
     }
 
-    /// Returns the files of a reading that reach Docker as one text. `steps` are the unread programs that get them.
+    /// Returns the groups of files in `reading` that reach Docker as one text, as with
+    /// `cat anchors.yml stack.yml | docker stack deploy -c - shop`. `steps` are the programs of unknown effect that may
+    /// change them.
     fn joined_files(&self, reading: &Reading, steps: &[String]) -> JoinedFiles {
         let mut texts = reading.joined_texts();
         if texts.is_empty() {
@@ -960,13 +1000,15 @@ impl Resolver<'_, '_> {
         }
 
         let is_edited = reading.has_edited_part || !steps.is_empty() || self.may_be_edited(reading);
-        // A program such as `yq` can merge whole stack files, which is closer to several `-c` than to one text.
+        // If the text is edited and each part is a whole stack file, a program such as `yq` may merge them. That is
+        // closer to several `-c` than to one text, so such a group is dropped.
         let is_whole = |file: &String| {
             self.world.stack_files.get(file).is_some_and(|it| it.has_services)
                 && !has_unknown_alias(&self.world.stack_text(file))
         };
         texts.retain(|parts| !is_edited || !parts.iter().all(is_whole));
 
+        // After concatenation, a byte order mark can end up in the middle of the text.
         let has_mark = |file: &&String| {
             self.world.tree.bytes(file).is_some_and(|it| !utf8_mark(&it).is_empty())
         };
@@ -1047,6 +1089,7 @@ impl Resolver<'_, '_> {
         let written = placeholder::settled(&written)?;
         let finds_file = |folder: &&String| reading.files.contains(&path::join(folder, &written));
         let mut possible = source.folders.iter().filter(finds_file);
+        // The directory must exist in the repository, and be the only one from which the path leads to the file.
         let folder = possible.next().filter(|it| it.is_empty() || self.world.has_folder(it))?;
         possible.all(|it| it == folder).then(|| folder.clone())
     }
@@ -1060,8 +1103,9 @@ impl Resolver<'_, '_> {
             .then(|| name.into_owned())
     }
 
-    /// Whether a document only shows how to deploy any stack. `-c docker-compose.yml my-app` at the root does not name
-    /// `wiki/docker-compose.yml`.
+    /// Whether a document's command only shows how to deploy any stack, so that its stack `name` does not belong to the
+    /// files in `reading`. For example, `-c docker-compose.yml my-app` in the README at the root does not name the
+    /// stack in `wiki/docker-compose.yml`.
     fn is_general_example(&self, reading: &Reading, name: &str) -> bool {
         let (Some(StackFileArgument::File(source)), Some(file)) =
             (self.deploy.files.first(), reading.files.first())
@@ -1072,14 +1116,15 @@ impl Resolver<'_, '_> {
         let ending = format!("/{file}");
         let has_path =
             |folder: &String| format!("/{}", path::join(folder, &source.path)).ends_with(&ending);
-        self.deploy.is_document
-            && !reading.is_printed
+        let matches_only_by_name = !reading.is_printed
             && path::name(&source.path) == path::name(file)
-            && !source.folders.iter().any(has_path)
-            && !file.contains(name)
+            && !source.folders.iter().any(has_path);
+        // `-c docker-compose.yml wiki` does mean `wiki/docker-compose.yml`, because the path has the stack's name.
+        self.deploy.is_document && matches_only_by_name && !file.contains(name)
     }
 
-    /// Returns the variables that the script sets, but that do not reach the files of a reading.
+    /// Returns the variables that the script sets, but that do not reach the stack files of `reading`, as when `export`
+    /// is missing or `sudo` drops them. `given` has the variables that do reach the files.
     fn lost_variables(
         &self,
         reading: &Reading,
@@ -1091,10 +1136,12 @@ impl Resolver<'_, '_> {
             return Vec::new();
         }
 
-        let is_passed = |variable: &LostVariable| {
-            (matches!(variable.cause, VariableLoss::Sudo | VariableLoss::SudoRs)
-                && !reading.renderings.is_empty())
-                || (variable.cause == VariableLoss::NotExported && given.holds(&variable.name))
+        let is_passed = |variable: &LostVariable| match variable.cause {
+            // A program such as `envsubst` has replaced the variables before `sudo` drops them.
+            VariableLoss::Sudo | VariableLoss::SudoRs => !reading.renderings.is_empty(),
+            // The files may get the variable in another way, such as from an env file.
+            VariableLoss::NotExported => given.holds(&variable.name),
+            _ => false,
         };
         self.deploy.method.lost_variables.iter().filter(|it| !is_passed(it)).cloned().collect()
     }

@@ -33,7 +33,8 @@ enum Referent {
 }
 
 impl Referent {
-    /// A path outside the repository, such as one on a server, refers to a file that ends in the same way.
+    /// Returns the files that a path in a script can refer to: the one that the repository has there, or else those
+    /// that match the path as a pattern.
     fn of(world: &DiscoveryFiles, source: &ScriptPath) -> Self {
         let written = written(source);
         let paths: Vec<String> = source.folders.iter().map(|it| path::join(it, &written)).collect();
@@ -41,11 +42,14 @@ impl Referent {
             return Self::Existing(existing.clone());
         }
 
+        // A path outside the repository, such as one on a server, refers to any file of its name. A name such as
+        // `$FILE` is not specific enough for that.
         let is_elsewhere = |first: &&String| {
             is_outside(first) || source.folders.first().is_some_and(|it| !world.has_folder(it))
         };
         let name = paths.first().filter(is_elsewhere).map(|it| path::name(it));
         let name = name.filter(|it| is_specific(it)).map(str::to_owned);
+        // Nor does `$FILE` count as a pattern for the whole path, whereas `conf/$FILE` and `*.yml` do.
         let is_pattern = is_specific(&written) || has_glob(&written);
         Self::Like { paths: if is_pattern { paths } else { Vec::new() }, name }
     }
@@ -73,11 +77,13 @@ pub(crate) struct CommandsByFile<'f, T> {
 type Naming<'f, T> = (Referent, Vec<&'f T>);
 
 impl<'f, T> CommandsByFile<'f, T> {
+    /// Indexes `all` commands by the files that they refer to. `sources` returns the paths of a command.
     pub(crate) fn new(
         world: &DiscoveryFiles,
         all: impl Iterator<Item = &'f T>,
         sources: fn(&T) -> &[ScriptPath],
     ) -> Self {
+        // A loop repeats the same path in many commands, and each path is resolved only once.
         let mut by_path: IndexMap<&ScriptPath, Vec<&T>, FxBuildHasher> = IndexMap::default();
         for command in all {
             for source in sources(command) {
@@ -92,6 +98,7 @@ impl<'f, T> CommandsByFile<'f, T> {
                 Referent::Existing(file) => Some(file.clone()),
                 Referent::Like { .. } => literal_name(source),
             };
+            // A path without a literal file name, such as `*.yml`, goes into `others`, which every lookup tests.
             let list = name.map_or(&mut index.others, |it| index.named.entry(it).or_default());
             list.push((referent, commands));
         }
@@ -198,16 +205,18 @@ pub(crate) fn is_written(
     })
 }
 
-/// Whether a `copy` on a server is where the copy of `stack_file` looks for the path `wanted`.
+/// Whether a file that a script copies to a server (`copy`) arrives where the server's copy of `stack_file` looks for
+/// the path `wanted`. If that cannot be told, it is assumed to.
 ///
-/// For `./dashboards/home.json` in `/srv/shop/stack.yml`, neither `/srv/shop/home.json` nor
-/// `/srv/shop/dashboards/dashboards` is.
+/// If `/srv/shop/stack.yml` needs `./dashboards`, then `/srv/dashboards` and `/srv/shop/dashboards/dashboards` are both
+/// in the wrong place.
 fn is_in_place(
     writes: &WritesByFile,
     copy: &GeneratedFile,
     wanted: &str,
     stack_file: &str,
 ) -> bool {
+    // Only a path below the directory of the stack file can be compared.
     let Ok(relative) = Path::new(wanted).strip_prefix(path::folder(stack_file)) else {
         return true;
     };
@@ -220,10 +229,10 @@ fn is_in_place(
     let expected: Vec<_> = stack_copies
         .map(|it| path::join(path::folder(&it.target()), &relative.to_string_lossy()))
         .collect();
-    // Paths with different variables can still be the same.
+    // Paths with different variables can still be the same, unless the copy lies below the expected path.
     let differs = |other: &String| {
-        let [own, others] = [&target, other].map(|it| placeholder::settled(it).is_some());
-        *other != target && ((own && others) || Path::new(&target).starts_with(other))
+        let are_known = [&target, other].iter().all(|it| placeholder::settled(it).is_some());
+        *other != target && (are_known || Path::new(&target).starts_with(other))
     };
     expected.is_empty() || !expected.iter().all(differs)
 }

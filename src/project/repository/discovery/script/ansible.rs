@@ -59,6 +59,7 @@ pub(super) fn created_object(module: &str, arguments: &Map) -> Option<(Object, S
     }
 
     let mut name = replace_template_expressions(&argument("name")?);
+    // With this option, Ansible appends a version to the name, as in `token_v3`.
     if argument("rolling_versions").and_then(|it| flag(&it)) == Some(true) {
         name.extend(["_v", &placeholder::unknown()]);
     }
@@ -233,6 +234,7 @@ fn record_folder(
     place: &ScriptSource,
     facts: &mut ScriptFacts,
 ) {
+    // Each entry counts towards the script's work limit, with a fixed cost and the length of its path.
     let contents = world.directories_below(folder).chain(world.files_below(folder));
     let mut needed: Vec<_> = contents.take_while(|it| facts.budget.spend(64 + it.len())).collect();
     needed.retain(|it| {

@@ -10,7 +10,7 @@ use crate::repository::discovery::script::start;
 use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_shell_identifier};
 
 /// The maximum length of a line in bytes. Longer lines are machine-generated.
-const LINE: usize = 4000;
+const MAX_LINE_LENGTH: usize = 4000;
 
 /// Interprets each shell command that a program contains, with the constants of the program as variables.
 pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
@@ -56,18 +56,22 @@ fn starts_program(line: &str) -> bool {
     is_list || is_named_script || CALLS.iter().any(|it| before.contains(it))
 }
 
-/// Returns the initial state with a variable for each simple assignment such as `NAME = 'value'`.
+/// Returns the shell state in which the commands of a program such as `deploy.py` start. It has a variable for each
+/// simple assignment of a string, such as `STACK = 'shop'`, so that a command which uses the constant gets its value.
 fn constants(path: &str, lines: &[&str]) -> ShellState {
     let mut state = start(path);
-    for line in lines.iter().filter(|it| it.len() < LINE) {
+    for line in lines.iter().filter(|it| it.len() < MAX_LINE_LENGTH) {
         let Some((name, value)) = line.split_once('=') else { continue };
+        // The name can follow a keyword, such as `const`.
         let name = name.split_whitespace().next_back().unwrap_or_default();
         let value = value.trim().trim_end_matches([';', ',']);
 
         let is_text =
             value.len() > 1 && value.starts_with(['"', '\'']) && value.ends_with(['"', '\'']);
         let value = value.trim_matches(['"', '\'']);
-        if is_shell_identifier(name) && is_text && !value.contains(['"', '\'', '$', '{', ' ']) {
+        // Inner quotes, `$` and `{` show a computed value, as in `'a' + b + 'c'`. One with a space is not one argument.
+        let is_plain_word = !value.contains(['"', '\'', '$', '{', ' ']);
+        if is_shell_identifier(name) && is_text && is_plain_word {
             state.variables.insert(name, value);
         }
     }
@@ -77,13 +81,17 @@ fn constants(path: &str, lines: &[&str]) -> ShellState {
 /// Reads a triple-quoted string or here-document that mentions a deploy. Returns its text and the
 /// number of lines that it spans.
 fn block(lines: &[&str], budget: &ScriptBudget) -> Option<(String, usize)> {
+    const MAX_BLOCK_LINES: usize = 400;
+
     let first = lines[0];
+    // A line with two triple quotes also closes its string.
     let quote = ["'''", "\"\"\""].into_iter().find(|it| first.matches(it).count() == 1);
     let end = quote.or_else(|| here_document_end(first))?;
+    // Count the lines between the opening and the closing one.
     let length = lines
         .iter()
         .skip(1)
-        .take(400)
+        .take(MAX_BLOCK_LINES)
         .take_while(|it| budget.spend(it.len()))
         .position(|it| if quote.is_some() { it.contains(end) } else { it.trim() == end })?;
 
@@ -91,6 +99,7 @@ fn block(lines: &[&str], budget: &ScriptBudget) -> Option<(String, usize)> {
     let inner = [start].into_iter().chain(lines[1..=length].iter().copied());
     let last = lines[length + 1].split(end).next().unwrap_or_default();
     let text = inner.chain([last]).collect::<Vec<_>>().join("\n");
+    // A Jenkinsfile writes the variable `TAG` as `${env.TAG}`.
     mentions_deploy(&text).then(|| (text.replace("${env.", "${"), length + 2))
 }
 
@@ -102,34 +111,40 @@ fn here_document_end(line: &str) -> Option<&str> {
         .then_some(word)
 }
 
-/// Reads a deploy command that starts on the first line, as a string or as a list of words. Returns
-/// it with the number of lines that it spans.
+/// Reads a command that deploys a stack or produces its file, if one starts on the first of these `lines` of a program.
+/// It can be a string or a list of words. Returns it as a shell command, with the number of lines that it spans.
 fn command(lines: &[&str]) -> Option<(String, usize)> {
     let line = lines[0];
     let trimmed = line.trim_start();
-    if line.len() > LINE || trimmed.starts_with("//") || trimmed.starts_with('#') {
+    let is_comment = trimmed.starts_with("//") || trimmed.starts_with('#');
+    if line.len() > MAX_LINE_LENGTH || is_comment {
         return None;
     }
 
+    // `docker compose config` can print the file that a later command deploys.
     let renders = line.contains("compose") && line.contains(" config");
     // The provisioners of Terraform have one command in each string, and an earlier one can download the stack file.
     let downloads =
         ["curl ", "wget "].iter().any(|it| line.contains(it)) && path::mentions_yaml(line);
     if renders || downloads || (mentions_deploy(line) && line.contains("stack ")) {
-        return Some(gathered(lines));
+        return Some(command_from_string(lines));
     }
 
+    // In a list such as `["docker", "stack", "deploy"]`, a quote follows the word.
     if !line.contains("stack\"") && !line.contains("stack'") {
         return None;
     }
     Some(command_from_list(lines)).filter(|(code, _)| mentions_deploy(code))
 }
 
-/// Reads a command from a string, joining lines that end in a backslash.
-fn gathered(lines: &[&str]) -> (String, usize) {
+/// Extracts a shell command from a string literal in a program, such as `os.system("docker stack deploy …")`. Lines
+/// that end in a backslash are joined. Returns the command, and the number of lines that it spans.
+fn command_from_string(lines: &[&str]) -> (String, usize) {
+    const MAX_STRING_LINES: usize = 30;
+
     let mut text = String::new();
     let mut used = 0;
-    for line in lines.iter().take(30) {
+    for line in lines.iter().take(MAX_STRING_LINES) {
         used += 1;
         let Some(more) = line.trim_end().strip_suffix('\\') else {
             text.push_str(line);
@@ -138,6 +153,7 @@ fn gathered(lines: &[&str]) -> (String, usize) {
         text.push_str(more);
     }
 
+    // The literal starts at the last quote before the command's name, and ends at the next quote of that kind.
     let at = ["docker", "stack", "curl ", "wget "]
         .iter()
         .find_map(|it| text.find(it))
@@ -148,6 +164,7 @@ fn gathered(lines: &[&str]) -> (String, usize) {
         let rest = &text[open + 1..];
         rest.find(quote).map_or(rest, |end| &rest[..end])
     });
+    // The program's own interpolations, such as `{name}`, become placeholders.
     (filled(code), used)
 }
 

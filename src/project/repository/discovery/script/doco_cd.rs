@@ -61,6 +61,7 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
     let from_root = |path: String| ScriptPath { path, folders: vec![String::new()].into() };
 
     let mut found = deployments_with_lines(world, &script.text, &facts.budget);
+    // With `swarm.enabled: false`, doco-cd runs a project with Compose. On a host outside a swarm, it does so for all.
     let projects = found.extract_if(.., |(_, it)| it.uses_swarm == Some(false));
     facts.start_with_compose(projects.flat_map(|(_, it)| it.files).map(from_root));
     if is_host_without_swarm(world, &found) {
@@ -76,6 +77,7 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
         let mut method = DeployMethod::with_tool(Tool::DocoCd);
         method.flags.prune = Some(prunes);
         method.working_dir = Some(directory);
+        // The place is a single line without text, so the offset in it is 0.
         facts.deploy(&ScriptSource::line_of(&script.path, line), 0, &state, name, files, method);
     }
 }
@@ -142,7 +144,8 @@ fn deployments(world: &DiscoveryFiles, root: &Node, budget: &ScriptBudget) -> Ve
     found.collect()
 }
 
-/// Returns the deployment in a subdirectory. A configuration there overrides the one at the `root`.
+/// Returns the stack that the auto-discovery of the tool doco-cd deploys from a subdirectory. A `.doco-cd.yml` there
+/// overrides the configuration at the `root`, and the stack is named after the directory by default.
 fn discovered_deployment(
     world: &DiscoveryFiles,
     root: &Node,
@@ -152,12 +155,14 @@ fn discovered_deployment(
     let paths = [".doco-cd.yaml", ".doco-cd.yml"].map(|it| path::join(directory, it));
     let text =
         paths.iter().find(|it| world.has_file(it)).and_then(|it| read_script(world.tree, it));
+    // Parsing counts towards the work limit, at a rough estimate of 8 units for each byte.
     let text = text.filter(|it| budget.spend(it.len() * 8)).unwrap_or_default();
     let nested = yaml::parse(SourceId::default(), &text).root;
 
     let name =
         nested.get("name").and_then(scalar).or_else(|| Some(path::name(directory).to_owned()));
     let found = deployment(world, &[root, &nested], directory, name, budget);
+    // With `destroy`, doco-cd removes the stack instead.
     if is_enabled(nested.get("destroy")) { None } else { found }
 }
 

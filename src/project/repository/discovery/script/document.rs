@@ -107,14 +107,19 @@ fn fence_language(line: &str) -> Option<&str> {
     if rest.contains(fence) { None } else { Some(rest.trim()) }
 }
 
-/// Replaces `<name>` and `[name]`, which the reader is expected to fill in, with unknown values.
+/// Replaces the blanks in a documented command, such as `<stack-name>` or `[file]`, with unknown values. The reader is
+/// expected to fill them in.
 fn placeholders(line: &str) -> String {
+    const MAX_BLANK_LENGTH: usize = 100;
+
     let mut filled = String::with_capacity(line.len());
     let mut rest = line;
     while let Some(start) = rest.find(['<', '[']) {
         let close = if rest[start..].starts_with('<') { '>' } else { ']' };
         let inner = &rest[start + 1..];
-        let end = inner.bytes().take(100).position(|it| char::from(it) == close).filter(|end| {
+        let closing = inner.bytes().take(MAX_BLANK_LENGTH).position(|it| char::from(it) == close);
+        // A blank has a name right after its bracket, unlike the shell's `< in.yml > out.yml` and `[ -f .env ]`.
+        let end = closing.filter(|end| {
             let name = &inner[..*end];
             name.starts_with(|it: char| it.is_alphabetic())
                 && name.chars().all(|it| it.is_alphanumeric() || " _-./|".contains(it))

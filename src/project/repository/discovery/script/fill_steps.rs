@@ -64,6 +64,8 @@ impl FillStep {
         STEPS.of_list([&script.path, &script.text], || Self::search(script))
     }
 
+    /// Finds the steps of a script that fill in placeholders in a file: `sed`, `perl`, `envsubst` and Ansible's
+    /// `template`.
     fn search(script: &ScriptFile) -> Vec<Self> {
         let text = &script.text;
         let mut search =
@@ -71,8 +73,10 @@ impl FillStep {
         match script.kind {
             ScriptFormat::Shell => search.shell(text),
             ScriptFormat::Make | ScriptFormat::Just => {
+                // Read the recipes as shell commands, without the `@` that silences them and Make's `$$` for `$`.
                 search.shell(&text.replace("\t@", "\t").replace("$$", "$"));
             }
+            // Only a file that names one of these is worth parsing.
             ScriptFormat::Yaml if text.contains("template:") || has_filter(text) => {
                 search.yaml(&yaml::parse(SourceId::default(), text).root);
             }
@@ -119,6 +123,7 @@ impl Search<'_> {
             Value::List(items) => items.iter().for_each(|it| self.yaml(it)),
             Value::Map(map) => {
                 for entry in &map.entries {
+                    // This is Ansible's module `template`, or `ansible.builtin.template`.
                     if entry.key.text.rsplit('.').next() == Some("template") {
                         self.template(node, &entry.node);
                     }
@@ -144,6 +149,7 @@ impl Search<'_> {
         }
     }
 
+    /// Adds the steps of a shell script that fill in a file with `sed`, `perl` or `envsubst`, if it calls any of them.
     fn shell(&mut self, text: &str) {
         if !has_filter(text) {
             return;
@@ -154,6 +160,8 @@ impl Search<'_> {
             let earlier = self.steps.len();
             self.command(command);
             if let ShellCommand::Simple(simple) = command {
+                // A step between the last deploy and the end of the script cannot change what Docker gets. The test for
+                // new steps only saves searching the rest of the text.
                 let is_too_late = has_deployed
                     && self.steps.len() > earlier
                     && !text.get(simple.at..).is_some_and(mentions_deploy);
@@ -169,6 +177,8 @@ impl Search<'_> {
         }
     }
 
+    /// Adds the steps that fill in a file, such as `sed -i`, from a shell command and all commands inside it.
+    /// Conditions are not evaluated, and the body of a function counts whether or not it is called.
     fn command(&mut self, command: &ShellCommand) {
         match command {
             ShellCommand::Simple(simple) => self.pipeline(&[simple]),
@@ -190,6 +200,7 @@ impl Search<'_> {
                 self.block(otherwise);
             }
             ShellCommand::For { name, words, body } => {
+                // The loop's variable stands for all its values at once, so the body is searched only once.
                 let values = words.iter().flat_map(|it| self.paths(it)).take(MAX_VALUES).collect();
                 self.variables.insert(name.clone(), values);
                 self.block(body);
@@ -201,7 +212,9 @@ impl Search<'_> {
         }
     }
 
-    /// Adds the steps of a pipeline such as `cat app.env | envsubst > out/app.env`, which can have a single stage.
+    /// Adds the steps of a pipeline that fills in placeholders in a file, such as
+    /// `cat app.env | envsubst > out/app.env`. It can have a single stage. The *fillers* are the programs that replace
+    /// text.
     fn pipeline(&mut self, stages: &[&SimpleCommand]) {
         let mut inputs: Vec<&String> = Vec::new();
         let mut fillers = Vec::new();
@@ -210,17 +223,20 @@ impl Search<'_> {
 
         for stage in stages {
             self.assign(&stage.words);
+            // Skip wrappers such as `sudo`.
             let command = &stage.words[without_wrappers(&stage.words).start..];
             let Some((program, arguments)) = command.split_first() else { continue };
             match program_name(program) {
                 "cat" => inputs.extend(arguments),
                 "sponge" | "tee" => output = arguments.last(),
+                // These can put the result of an earlier step in its final place.
                 "cp" | "mv" => self.rename_output(arguments),
                 "envsubst" => {
                     fillers
                         .push(Filler::Envsubst(arguments.iter().map(|it| unquoted(it)).collect()));
                 }
                 name @ ("sed" | "perl") => {
+                    // The step keeps the name, so it must be `'static`.
                     let name = if name == "sed" { "sed" } else { "perl" };
                     let words: Vec<_> = arguments.iter().map(|it| unquoted(it)).collect();
                     let editor = EditorArguments::read(name, &words).unwrap_or_default();
@@ -240,6 +256,7 @@ impl Search<'_> {
             }
         }
 
+        // A pipeline that only prints its result changes no file.
         if is_in_place {
             self.add_all(&fillers, &inputs, None);
         } else if output.is_some() {
@@ -333,7 +350,8 @@ fn module_argument(arguments: &Node, key: &str) -> Option<String> {
     Some(value.trim_matches(['"', '\'']).to_owned())
 }
 
-/// Returns the values of `item` and its fields for each turn of a task.
+/// Returns the values of `item` and its fields, such as `item.src`, for each iteration of an Ansible task with `loop`
+/// or `with_…`. A task without a loop has one iteration, without values.
 fn loop_values(task: &Node) -> Vec<Vec<(String, String)>> {
     let mut keys = entries(Some(task)).iter();
     let Some(list) = keys.find(|it| it.key.text == "loop" || it.key.text.starts_with("with_"))
@@ -343,6 +361,7 @@ fn loop_values(task: &Node) -> Vec<Vec<(String, String)>> {
 
     let text = |node: &Node| node.as_text().map(replace_template_expressions);
     let values = |item: &Node| match text(item) {
+        // `with_filetree` visits every file below a directory.
         Some(directory) if list.key.text.ends_with("filetree") => {
             vec![("item.src".to_owned(), format!("{}/**", directory.trim_end_matches('/')))]
         }
