@@ -62,7 +62,9 @@ pub(super) fn has_separate_watch(pipeline: &Sources) -> bool {
     lines.any(|it| it.contains("swarm-plan watch") && !it.contains(" -- "))
 }
 
-/// Records the `pipeline` on those `deploys` of a job after which its `scripts` run nothing that could check them.
+/// Marks those `deploys` of a CI job after which it runs no command that could notice a failed update or a rollback.
+///
+/// `scripts` has the commands of the job's steps in order, and `pipeline` is the path of its file.
 pub(super) fn mark_last_deploys(
     tree: &Tree,
     pipeline: &str,
@@ -71,9 +73,11 @@ pub(super) fn mark_last_deploys(
 ) {
     // A matrix or a loop reaches one line several times.
     let places: IndexSet<_> = deploys.iter().map(|it| (it.path.clone(), it.line)).collect();
+    // Read backward, and count the deploy commands up to the first other command that might be a check.
     let mut end = JobEnd { tree, places: &places, deploys: 0 };
     end.read_script(&scripts.join("\n"), MAX_DEPTH);
 
+    // Those that were counted are the last ones in `places`.
     let first_unwatched = places.len().saturating_sub(end.deploys);
     for deploy in deploys {
         if places.get_index_of(&(deploy.path.clone(), deploy.line)) >= Some(first_unwatched) {
@@ -97,6 +101,11 @@ impl JobEnd<'_, '_> {
         script.error.is_none() && self.read_commands(&script.commands, depth)
     }
 
+    /// Reads the `commands` of a CI job backward, and counts the deploys among them. Returns `false` at the first
+    /// command that might check the result of an earlier deploy.
+    ///
+    /// `depth` is the number of nested levels that may still be followed. Whatever is not followed might be such a
+    /// check.
     fn read_commands(&mut self, commands: &[ShellCommand], depth: usize) -> bool {
         let Some(depth) = depth.checked_sub(1) else { return false };
         commands.iter().rev().all(|command| match command {
@@ -110,35 +119,42 @@ impl JobEnd<'_, '_> {
                         self.read_commands(body, depth) && self.read_commands(condition, depth)
                     })
             }
+            // Other commands, such as a `while` that polls a service, are not followed.
             _ => false,
         })
     }
 
+    /// Reads one command on the way backward through a CI job, and counts it if it is a deploy. Returns `false` if it
+    /// might check the result of an earlier deploy, as `curl` or any unknown program might.
     fn read_simple(&mut self, command: &SimpleCommand, depth: usize) -> bool {
         let unwrapped = without_wrappers(&command.words);
         let words: Vec<_> = command.words[unwrapped.start..].iter().map(String::as_str).collect();
         let program = words.first().map_or("", |it| program_name(it));
         let is_remote = matches!(program, "ssh" | "sshpass");
 
-        // Behind `ssh`, the command can be unquoted. It can also be that of `swarm-plan watch --`.
+        // `swarm-plan watch -- docker stack deploy …` checks its deploy.
         let is_watched = words.iter().any(|it| program_name(it) == "swarm-plan");
         let deploys = words.windows(2).any(|it| matches!(it, ["stack", "deploy" | "up"]));
+        // Behind `ssh`, the command can be unquoted, as in `ssh host docker stack deploy …`.
         if deploys && !is_watched && (program == "docker" || is_remote) {
             self.deploys += 1;
             return true;
         }
 
+        // For `ssh host '…'` and `sh -c '…'`, the inner script decides.
         let runs_text = matches!(unwrapped.target, WrapperTarget::Script | WrapperTarget::Input);
         if is_remote || runs_text {
             return !is_watched
                 && inner_script(command).is_some_and(|it| self.read_script(it, depth));
         }
+        // So does a script of the repository that has one of the job's deploys, such as `./deploy.sh`.
         if let Some((script, _)) = self.places.iter().find(|(it, _)| path::name(it) == program) {
             return read_script(self.tree, script).is_some_and(|it| self.read_script(&it, depth));
         }
 
         let tidies_up =
             program == "docker" && words.iter().any(|it| matches!(*it, "logout" | "prune"));
+        // Even an `echo` can hide a check, as in `echo "$(curl …)"`.
         let runs_another_command = words.iter().any(|it| it.contains("$(") || it.contains('`'));
         (tidies_up || HARMLESS.contains(&program)) && !runs_another_command
     }

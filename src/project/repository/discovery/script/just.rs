@@ -73,7 +73,8 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
 }
 
 impl<'t> Justfile<'t> {
-    /// Adds a recipe to `order`, after its dependencies. `seen` has the recipes that are not added again.
+    /// Adds a recipe of a justfile to `order`, after its dependencies, as just would run them. `seen` has the recipes
+    /// that were already reached.
     fn add_in_order<'j>(
         &'j self,
         recipe: &'j Recipe<'t>,
@@ -81,13 +82,17 @@ impl<'t> Justfile<'t> {
         order: &mut Vec<&'j Recipe<'t>>,
         budget: &ScriptBudget,
     ) {
-        if seen.contains(&recipe.name)
-            || !budget.exceeded_limits.allows(Limit::Repetitions, seen.len() + 1)
-        {
+        // A recipe runs only once, even if several others depend on it.
+        if seen.contains(&recipe.name) {
+            return;
+        }
+        // Limiting the number of recipes also limits this recursion.
+        if !budget.exceeded_limits.allows(Limit::Repetitions, seen.len() + 1) {
             return;
         }
         seen.push(recipe.name);
 
+        // Each dependency is searched for among all recipes, which counts towards the work limit.
         for name in recipe.dependencies.iter().take_while(|_| budget.spend(16 * self.recipes.len()))
         {
             if let Some(it) = self.recipes.iter().find(|it| it.name == *name) {
@@ -183,7 +188,9 @@ struct Scope<'s> {
 }
 
 impl<'s> Scope<'s> {
-    /// Makes the parameters of a recipe the current ones, and exports those that its commands get.
+    /// Makes the parameters of a justfile's `recipe` available to its `{{ … }}` expressions, and exports in `state`
+    /// those that its commands get as variables: all after `set export`, and otherwise those with a `$`, as in
+    /// `deploy $TAG="1":`.
     fn bind_parameters(&mut self, recipe: &Recipe<'s>, state: &mut ShellState) {
         let exports_all = self.justfile.settings.get("export") == Some(&"true");
         self.parameters.clear();
@@ -191,8 +198,11 @@ impl<'s> Scope<'s> {
         for parameter in &recipe.parameters {
             let (name, default) = parameter.split_once('=').unwrap_or((parameter, ""));
             let is_exported = exports_all || name.contains('$');
+            // `+` and `*` mark a parameter that takes several arguments.
             let name = name.trim_start_matches(['$', '+', '*']);
+            // The user can pass any argument, so the value is a placeholder that only carries the default.
             let value = placeholder::variable(name, Some(&self.evaluate(default, 0)));
+            // Exporting can copy the state, which counts towards the work limit.
             if is_exported && self.budget.spend(state.size()) {
                 state.export(name, &value);
             }
@@ -212,12 +222,14 @@ impl<'s> Scope<'s> {
         let is_script = recipe.body.first().is_some_and(|(_, line)| line.starts_with("#!"));
         for lines in recipe.body.chunk_by(|(_, line), _| is_script || line.ends_with('\\')) {
             let text: Vec<String> = lines.iter().map(|(_, line)| self.interpolate(line)).collect();
+            // The prefixes `@` and `-` are for just, which then doesn't echo the line, or ignores its failure.
             let text = text.join("\n").trim_start_matches(['@', '-']).to_owned();
             let lines = lines.iter().map(|(number, _)| *number).collect();
             let place = ScriptSource { path: path.to_owned(), is_document: false, text, lines };
 
             let after =
                 ShellInterpreter::new(world, &place, facts).script(state.clone(), &place.text);
+            // Variables end with their shell, but effects such as `docker stack rm` remain.
             state.resume(&after);
         }
     }
@@ -279,12 +291,18 @@ impl<'s> Scope<'s> {
             return placeholder::unknown();
         }
         let paths = split_unquoted(expression, "/").into_iter().map(|path| {
-            split_unquoted(path, "+").into_iter().map(|it| self.term(it.trim(), depth)).collect()
+            split_unquoted(path, "+")
+                .into_iter()
+                .map(|it| self.evaluate_term(it.trim(), depth))
+                .collect()
         });
         paths.collect::<Vec<String>>().join("/")
     }
 
-    fn term(&self, term: &str, depth: usize) -> String {
+    /// Evaluates one operand of an expression in a justfile: a string, a parameter, a variable, or a call such as
+    /// `env("TAG")`. Anything else gives a placeholder for an unknown value.
+    fn evaluate_term(&self, term: &str, depth: usize) -> String {
+        // Escapes are not decoded, and with inner quotes, the term is more than one plain string.
         let literal = ['"', '\''].into_iter().find_map(|quote| {
             term.strip_circumfix(quote, quote).filter(|it| !it.contains([quote, '\\']))
         });
@@ -301,6 +319,7 @@ impl<'s> Scope<'s> {
             placeholder::unknown()
         };
 
+        // This fails for an overlong value, or if the work limit is reached.
         if self.budget.allocate(value.len()) { value } else { placeholder::unknown() }
     }
 

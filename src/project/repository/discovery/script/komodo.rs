@@ -120,14 +120,17 @@ impl Config {
         state
     }
 
-    /// Exports the `environment`. Returns the path and the text of the env file that Komodo writes for it.
+    /// Exports in `state` the variables that the `environment` of a Komodo stack lists. Returns the path and the text
+    /// of the env file that Komodo writes for them in `directory`.
     fn export_environment(&self, directory: &str, state: &mut ShellState) -> (String, String) {
         let mut text = String::new();
         for (name, value) in self.environment.lines().filter_map(variable) {
-            // `[[NAME]]` is a variable or a secret of Komodo.
+            // `[[NAME]]` is a variable or a secret that only Komodo knows, and `$NAME` is not expanded here.
             let is_unknown = value.contains("[[") || value.contains('$');
+            // Exporting an empty value marks it as unknown.
             state.export(name, if is_unknown { "" } else { value });
 
+            // In the file, an unknown value gets the stand-in `[[NAME]]`, and an empty one is left out.
             if state.known_value(name).is_some() {
                 text.extend([name, "=", value, "\n"]);
             } else if !value.is_empty() {

@@ -35,13 +35,17 @@ impl MatrixRow {
     }
 }
 
-/// Returns the scalars in a node, each under `name` followed by its keys.
+/// Returns the scalars in a value of a CI matrix or a loop, by the names that expressions use for them. For the `name`
+/// `matrix.target` and the `node` `{host: a}`, that is `a` as `matrix.target.host`. A list has an unknown value.
 pub(super) fn flatten(name: &str, node: &Node) -> Values {
+    /// Limits the work for a huge mapping.
+    const MAX_KEYS: usize = 64;
+
     match node.as_map() {
         Some(map) => map
             .entries
             .iter()
-            .take(64)
+            .take(MAX_KEYS)
             .flat_map(|it| flatten(&format!("{name}.{}", it.key.text), &it.node))
             .collect(),
         None => [(
@@ -90,17 +94,23 @@ fn items<'n>(
         .take(Limit::MatrixRows, matrix.get(key).and_then(Node::as_list).unwrap_or_default())
 }
 
-/// Returns a row for each combination of the values on the axes of a matrix.
+/// Returns a row for each combination of the values on the axes of a GitHub matrix. For example,
+/// `{stack: [web, db], stage: [test, prod]}` has four. `include` and `exclude` are left to the caller.
 fn combinations(matrix: &Node, exceeded_limits: &ExceededLimits) -> Vec<MatrixRow> {
+    /// Limits the work for a huge matrix.
+    const MAX_AXES: usize = 16;
+
     let axes = entries(Some(matrix))
         .iter()
         .filter(|it| !matches!(it.key.text.as_str(), "include" | "exclude"));
+    // A matrix with only `include` has just the rows of that list, and no empty row besides.
     if axes.clone().next().is_none() {
         return Vec::new();
     }
 
     let mut rows = vec![MatrixRow::default()];
-    for axis in axes.filter(|it| it.node.as_list().is_some()).take(16) {
+    // An axis that is no list is computed, as with `${{ fromJSON(…) }}`, so its value stays unknown.
+    for axis in axes.filter(|it| it.node.as_list().is_some()).take(MAX_AXES) {
         let name = format!("matrix.{}", axis.key.text);
         let pairs = rows.iter().flat_map(|row| {
             items(matrix, &axis.key.text, exceeded_limits).map(move |it| (row, it))
@@ -108,6 +118,7 @@ fn combinations(matrix: &Node, exceeded_limits: &ExceededLimits) -> Vec<MatrixRo
         let longer = exceeded_limits.take(Limit::MatrixRows, pairs).map(|(row, node)| {
             let mut row = row.clone();
             row.values.extend(flatten(&name, node));
+            // This tells the row from the others, like the branch of a condition.
             row.branches.push((name.clone(), title(node)));
             row
         });

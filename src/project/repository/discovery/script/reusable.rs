@@ -120,7 +120,9 @@ fn turns_within(
     turns(&scope, budget)
 }
 
-/// Sets the inputs in the `inner` state to the defaults in its `declaration`, and then to the values that are `given`.
+/// Sets `inputs.NAME` in `inner`, the state in which a reusable GitHub workflow or an action starts. The values are the
+/// defaults in its `declaration`, and then those that the call has `given` under `with`. Their expressions are resolved
+/// in the state of the `caller`.
 fn pass_inputs(
     declaration: &Node,
     given: Option<&Node>,
@@ -134,10 +136,12 @@ fn pass_inputs(
 
     for (key, node) in defaults.chain(given) {
         let name = format!("inputs.{key}");
+        // This value helps to find files. It can have unknown parts, and ignores filters in expressions.
         let value =
             scalar(node).map(|it| caller.resolve(&replace_template_expressions(&it), budget));
         inner.variables.insert(&name, &value.unwrap_or_else(placeholder::unknown));
 
+        // The literal can end up in a stack file, so it is set only if the whole value is certain.
         let literal = exact(node).map(|it| caller.resolve_exactly(&it));
         inner.set_literal(&name, literal.as_deref().filter(|it| placeholder::is_known(it)));
     }
@@ -158,7 +162,8 @@ fn state_of_manual_run(workflow: &Node, call: &ShellState) -> Option<ShellState>
     state
 }
 
-/// Returns each job or step of a workflow that uses the path `used`, preceded by the mappings that enclose it.
+/// Returns the calls in a GitHub `workflow` of the reusable workflow or the action at the path `used`. Each call is a
+/// list of the mappings whose `env` and matrix apply to it, ending with the job or the step that has `uses`.
 fn calls<'n>(workflow: &'n Node, used: &str) -> Vec<Vec<&'n Node>> {
     let is_call = |node: &&Node| {
         let path = node.get("uses").and_then(Node::as_text).and_then(own_path);
@@ -167,6 +172,7 @@ fn calls<'n>(workflow: &'n Node, used: &str) -> Vec<Vec<&'n Node>> {
 
     let mut found = Vec::new();
     for job in entries(workflow.get("jobs")).iter().map(|it| &it.node) {
+        // A job calls a reusable workflow, which doesn't get the `env` of the calling one.
         if is_call(&job) {
             found.push(vec![job]);
         }

@@ -200,7 +200,8 @@ impl CommandScope {
         }
     }
 
-    /// Applies the mapping or the list under a key such as `env`.
+    /// Exports the variables in `node`, the value of a key such as `env` in a CI job or a task. With `are_references`,
+    /// the values only name secrets, and are not those of the variables.
     fn set_variables(&mut self, node: &Node, are_references: bool, budget: &ScriptBudget) {
         match &node.value {
             Value::Map(map) => {
@@ -208,11 +209,13 @@ impl CommandScope {
                     self.set_variable(entry, are_references, budget);
                 }
             }
+            // Of a list such as `[TAG=1, TOKEN]`, only the names are recorded.
             Value::List(items) => {
                 let name =
                     |text: &str| text.split('=').next().unwrap_or_default().trim().to_owned();
                 self.state.given.extend(items.iter().filter_map(Node::as_text).map(name));
             }
+            // An expression, as in `environment: "{{ app_env }}"`, can set variables other than those that we know.
             Value::Text(text) if text.contains("{{") => self.state.others = true,
             _ => {}
         }
@@ -228,18 +231,24 @@ impl CommandScope {
         self.state.folders = all.into();
     }
 
-    /// Exports the variable of an entry. It `is_reference` if its value only names a secret.
+    /// Exports the variable of an entry such as `TAG: 1` under `env`. It `is_reference` if its value only names a
+    /// secret.
+    ///
+    /// The state keeps two forms of a value. The one in `variables` helps to find files, and can have unknown parts.
+    /// The *literal* is the exact value, which is used to interpolate the stack files.
     fn set_variable(&mut self, entry: &Entry, is_reference: bool, budget: &ScriptBudget) {
         let name = &entry.key.text;
         if self.has_final_values {
+            // This is a Taskfile or a playbook, whose variables have the values that the file gives them.
             let value = scalar(&entry.node).unwrap_or_default();
             self.state
                 .export(name, &self.state.resolve(&replace_template_expressions(&value), budget));
-            // Filters and functions are not evaluated.
+            // Filters and functions, as in `{{ tag | lower }}`, are not evaluated.
             if value.contains("{{") && value.contains(['|', '(']) {
                 self.state.set_literal(name, None);
             }
         } else {
+            // This is a CI pipeline, in which only plain values are known.
             self.state.given.insert(name);
             if let Some(value) = scalar(&entry.node) {
                 self.state.variables.insert(
@@ -248,7 +257,7 @@ impl CommandScope {
                 );
             }
 
-            // Other systems than GitHub expand `$NAME` in a value.
+            // Systems other than GitHub expand `$NAME` in a value, so such a value is no literal.
             let is_plain = |it: &String| !is_reference && !it.contains(['$', '`']);
             let value =
                 exact(&entry.node).filter(is_plain).map(|it| self.state.resolve_exactly(&it));
@@ -394,11 +403,13 @@ fn add_loop_rows(rows: Vec<MatrixRow>, scope: &mut CommandScope) {
     }
 }
 
-/// Returns a state for each combination of choices.
+/// Returns a shell state for each time that the commands in `scope` run: one for each combination of the rows of the CI
+/// matrices and Ansible loops around them, which `scope.choices` lists.
 pub(super) fn turns(scope: &CommandScope, budget: &ScriptBudget) -> Vec<ShellState> {
     let mut states = vec![scope.state.clone()];
     for rows in &scope.choices {
         let pairs = states.iter().flat_map(|state| rows.iter().map(move |row| (state, row)));
+        // Combinations multiply, so their number is limited, and each copy counts towards the work limit by its size.
         let size = |row: &MatrixRow| row.values.values().map(|it| 64 + it.len()).sum::<usize>();
         let pairs = budget
             .exceeded_limits
@@ -407,7 +418,7 @@ pub(super) fn turns(scope: &CommandScope, budget: &ScriptBudget) -> Vec<ShellSta
         states = pairs.map(|(state, row)| with_row(state.clone(), row)).collect();
     }
 
-    // The target can depend on the values of a row.
+    // The variables, the host and the environment can depend on the row, as in `environment: ${{ matrix.stage }}`.
     for state in &mut states {
         state.settle(budget);
         state.run_state.host = state.run_state.host.as_ref().map(|it| state.resolve(it, budget));
@@ -429,7 +440,8 @@ fn with_row(mut state: ShellState, row: &MatrixRow) -> ShellState {
     state
 }
 
-/// Replaces `${{ name }}` and `{{ name }}` with placeholders for their values.
+/// Replaces GitHub's `${{ name }}`, and the `{{ name }}` of Ansible and Task, with placeholders for their values. The
+/// shell interpreter can then treat them like variables.
 pub(super) fn replace_template_expressions(text: &str) -> String {
     let mut done = String::new();
     let mut rest = text;
@@ -437,10 +449,13 @@ pub(super) fn replace_template_expressions(text: &str) -> String {
         let Some(end) = rest[start..].find("}}").map(|it| start + it) else { break };
         done.push_str(rest[..start].trim_end_matches('$'));
 
+        // Reduce `{{- tag | lower -}}` to the name. The dashes only control whitespace, and filters are not evaluated.
         let inner = rest[start + 2..end].trim().trim_matches('-').trim();
         let name = inner.split('|').next().unwrap_or_default().trim();
+        // GitHub's `env.TAG` and Task's `.TAG` both mean the variable `TAG`.
         let name = name.trim_start_matches("env.").trim_start_matches('.');
         done.push_str(&match name {
+            // These directories are taken to be the root of the repository.
             "github.workspace" | "playbook_dir" | "ROOT_DIR" => path::rooted(""),
             _ => placeholder::variable(&matrix::spelling(name), None),
         });

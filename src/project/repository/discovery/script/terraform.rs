@@ -18,7 +18,8 @@ use crate::repository::discovery::shell::ProgramOutput;
 /// The start of a stack in Portainer's provider.
 pub(super) const STACK: &str = "resource \"portainer_stack\"";
 
-/// Fills in the variables of a file's module, and then records its Portainer stacks and its deploy commands.
+/// Records the deploys in a Terraform file: each `resource "portainer_stack"`, and the commands in its strings, such as
+/// those of a provisioner. The known variables of its module are filled in first.
 pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let folder = path::folder(&script.path);
     let values = module_values(world, folder);
@@ -27,9 +28,11 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     text = text.replace("${path.root}", &path::rooted(folder));
     text = with_values(text, &values, &facts.budget);
 
+    // A resource starts a line, unlike one in a comment, and ends at the next `}` that does.
     let starts_line = |&offset: &usize| offset == 0 || text[..offset].ends_with('\n');
     for offset in text.match_indices(STACK).map(|(offset, _)| offset).filter(starts_line) {
         let block = text[offset..].split("\n}").next().unwrap_or_default();
+        // This is a rough cost for finding the line and reading the block.
         if !facts.budget.spend(offset / 16 + 16 * block.len()) {
             return;
         }
@@ -74,7 +77,8 @@ fn evaluate(expression: &str, values: &BTreeMap<String, String>) -> String {
     string.or(variable).unwrap_or_else(|| placeholder::variable(expression, None))
 }
 
-/// Replaces `${var.NAME}` and `${local.NAME}` with their values.
+/// Replaces `${var.NAME}` and `${local.NAME}` in a Terraform file with their `values`. Each search counts towards the
+/// work limit, `budget`, beyond which nothing more is replaced.
 fn with_values(
     mut text: String,
     values: &BTreeMap<String, String>,
@@ -138,8 +142,10 @@ fn portainer_stack(
     facts.deploy(place, 0, &state, name, vec![stack_file], method);
 }
 
-/// Adds the assignments `name = "value"` and the defaults of `variable` blocks to `values`.
+/// Adds the string values in the `text` of a `.tf` or `.tfvars` file to `values`: assignments such as `stack = "shop"`,
+/// and the defaults of `variable` blocks. This reads single lines, and does not parse Terraform's language.
 fn read(text: &str, values: &mut BTreeMap<String, String>) {
+    // The name in the latest `variable "stack" {`.
     let mut variable = None;
     for line in text.lines().map(str::trim) {
         if let Some(rest) = line.strip_prefix("variable ") {
@@ -147,10 +153,13 @@ fn read(text: &str, values: &mut BTreeMap<String, String>) {
         }
 
         let Some((name, value)) = line.split_once('=') else { continue };
+        // The name is the last word before the `=`, since a block can be on one line: `locals { stack = "shop" }`.
         let name = name.split(' ').rfind(|it| !it.is_empty() && *it != "{").unwrap_or_default();
+        // Take the first string in quotes, unless it refers to another value, as `"${var.stage}"` does.
         let Some(value) = value.split('"').nth(1).filter(|it| !it.contains('$')) else { continue };
 
         match (&variable, name) {
+            // A default must not replace a value from a `.tfvars` file that was read earlier.
             (Some(variable), "default") => {
                 values.entry(variable.clone()).or_insert_with(|| value.to_owned());
             }

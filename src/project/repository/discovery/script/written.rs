@@ -23,26 +23,31 @@ pub(super) struct OverwrittenVariables {
 }
 
 impl OverwrittenVariables {
-    /// Returns what a step of a GitHub workflow may add to `$GITHUB_ENV` through its action, or through
-    /// the files that it runs.
+    /// Returns the variables that a step of a GitHub workflow may add to `$GITHUB_ENV` through its action, or through
+    /// the files that it runs. Later steps can't rely on the earlier values of those. `is_open` in the result means
+    /// that it may add any variable.
     pub(super) fn by_step(step: &Node, world: &DiscoveryFiles, budget: &ScriptBudget) -> Self {
         let text = |key: &str| step.get(key).and_then(Node::as_text).unwrap_or_default();
         let mut files = possible_files(text("run"), text("working-directory"));
 
         let mut written = Self::default();
         if let Some(action) = own_path(text("uses")) {
+            // The action is in this repository, so its files can be searched too.
             let folder = path::join("", action);
             files.extend(
                 world.files_below(&folder).take(MAX_FILES).map(|it| path::join(&folder, it)),
             );
         } else {
+            // The code of any other action is not here, so its name and its inputs have to tell.
             written.is_open = may_export(text("uses"), step);
         }
 
+        // The number of files and their size are limited, because any word of a command can be a path.
         let files = files.iter().filter(|it| world.has_file(it)).take(MAX_FILES);
         let texts = files.filter_map(|it| read_script(world.tree, it));
         for text in texts.take_while(|it| budget.spend(it.len() / 16)) {
             written.add_lines(&text, "GITHUB_ENV");
+            // JavaScript sets variables with `core.exportVariable`, whose arguments are not read.
             written.is_open |= text.contains("exportVariable");
         }
         written

@@ -231,7 +231,7 @@ impl<'r, 't> Reader<'r, 't> {
                 if !has_only_scalars {
                     self.list_of_steps(items, scope, key);
                 } else if key == "argv" || is_argv(items) {
-                    self.argv(items, scope);
+                    self.run_argv(items, scope);
                 } else {
                     self.script(&items.iter().collect::<Vec<_>>(), scope);
                 }
@@ -329,7 +329,7 @@ impl<'r, 't> Reader<'r, 't> {
         // Each of these does nothing unless the mapping has its shape. In order, they look for an action or module that
         // may edit a stack file, an Ansible module that writes a file, one that creates a network, secret or config,
         // and an entry in a list of stacks.
-        self.record_step(map, &action, name, &scope);
+        self.record_unknown_step(map, &action, name, &scope);
         self.record_module_writes(map, name, &scope);
         self.record_module_object(map, name, &scope);
         self.read_listed_stack(map, &scope, name);
@@ -345,7 +345,8 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
-    /// Records the files that the modules of Ansible write, if `map` is a task or the arguments of the module `name`.
+    /// Records the files that an Ansible module such as `template` or `copy` writes, so that a later deploy of `dest`
+    /// can be traced to its source. `map` is a task, or else the arguments of the module `name`.
     fn record_module_writes(&mut self, map: &Map, name: &str, scope: &CommandScope) {
         let mut record_write = |module: &str, argument: &dyn Fn(&str) -> Option<String>| {
             let place = ScriptSource::line_of(self.path, 1);
@@ -354,12 +355,14 @@ impl<'r, 't> Reader<'r, 't> {
             }
         };
 
+        // `map` holds the arguments if it has `dest`, as for `copy`, or `regexp`, as for `replace`.
         if map.get("dest").or_else(|| map.get("regexp")).is_some() {
             record_write(name, &|key| {
                 map.get(key).and_then(scalar).map(|it| replace_template_expressions(&it))
             });
         }
 
+        // In a task, the arguments can be one string, as in `ansible.builtin.template: src=a.j2 dest=a.yml`.
         let writes = |module: &str| module.ends_with("template") || module.ends_with("copy");
         for entry in map.entries.iter().filter(|it| writes(&it.key.text)) {
             if let Some(text) = entry.node.as_text().map(replace_template_expressions) {
@@ -494,13 +497,15 @@ impl<'r, 't> Reader<'r, 't> {
             || names.any(|it| path::folder(it) == folder)
     }
 
-    /// Interprets a command that is written as a list of words.
-    fn argv(&mut self, items: &[Node], scope: &CommandScope) {
+    /// Interprets a deploy command that is written as a list of words, such as Ansible's
+    /// `argv: [docker, stack, deploy, …]`. Other commands are skipped.
+    fn run_argv(&mut self, items: &[Node], scope: &CommandScope) {
         let words: Vec<String> = items
             .iter()
             .filter_map(Node::as_text)
             .map(|word| {
                 let word = replace_template_expressions(word);
+                // No shell reads these words, so quotes keep our interpreter from splitting or expanding them.
                 if word.contains([' ', '"', '$']) { format!("'{word}'") } else { word }
             })
             .collect();
@@ -515,13 +520,18 @@ impl<'r, 't> Reader<'r, 't> {
         self.run(&place, scope);
     }
 
-    /// Reads the arguments of `docker_stack`, which are the entry at `index` of the current task.
+    /// Records the deploy or the removal by Ansible's module `docker_stack`, once for each item of the task's loop. Its
+    /// `arguments` are the entry at `index` of the current task.
     fn read_docker_stack_task(&mut self, index: usize, arguments: &Node, scope: &CommandScope) {
+        // These indexes lead from the root to the arguments, so that a stack that is written inline can be found again.
         let route = [&self.route[..], &[index]].concat();
         let place = ScriptSource::line_of(self.path, self.line(arguments));
+        // A task that is not counted as interpreted is assumed to take time, in which a removal can finish.
         self.steps += 1;
 
+        // The place is a single line without a script, so the byte offsets below are 0.
         for state in self.iteration_states(scope) {
+            // `state: absent` removes the stack. `trail` passes that on to the later tasks.
             if let Some((name, waits)) = ansible::removal(arguments, &state, &self.facts.budget) {
                 self.trail.remove(&name, state.run_state.target(), place.removal(0, waits));
             }
@@ -534,6 +544,7 @@ impl<'r, 't> Reader<'r, 't> {
             if let Some(deploy) =
                 self.facts.deploy(&place, 0, &state, task.name, task.files, task.method)
             {
+                // This says why only a part of the stack is known, as when Jinja generates its keys.
                 deploy.partial = task.partial;
             }
         }
@@ -546,8 +557,12 @@ impl<'r, 't> Reader<'r, 't> {
         self.line(node) + usize::from(is_block)
     }
 
-    /// Records the files that an action or a module of Ansible gets, unless it is understood.
-    fn record_step(&mut self, map: &Map, action: &str, key: &str, scope: &CommandScope) {
+    /// Records the YAML files that a GitHub action or an Ansible module of unknown effect gets. It may change them,
+    /// which makes errors in those files uncertain.
+    ///
+    /// `map` is a step that uses `action`, or else the arguments of the module `key`.
+    fn record_unknown_step(&mut self, map: &Map, action: &str, key: &str, scope: &CommandScope) {
+        // `has_final_values` holds in playbooks. A module with `regexp`, such as `replace`, is recorded as an edit.
         let is_unread_module =
             || scope.has_final_values && map.get("path").is_some() && map.get("regexp").is_none();
         let (program, inputs) = match map.get("with").and_then(Node::as_map) {
@@ -555,14 +570,16 @@ impl<'r, 't> Reader<'r, 't> {
             None if is_unread_module() => (key.rsplit('.').next(), map),
             None => return,
         };
+        // Actions and modules that are known only to read their files, such as `stat`, change nothing.
         let Some(program) = program.filter(|it| !only_reads(it, &[""])) else { return };
 
-        // Under one of these keys, the file is deployed.
+        // Under one of `KEYS`, such as `stack_file`, the file is deployed and not changed.
         let inputs = inputs
             .entries
             .iter()
             .filter(|it| !KEYS.contains(&it.key.text.as_str()))
             .filter_map(|it| it.node.as_text());
+        // An input with a deploy command is interpreted as a script instead.
         for input in inputs.filter(|it| path::mentions_yaml(it) && !mentions_deploy(it)) {
             for word in replace_template_expressions(input).split([',', '\n', ' ', '"', '\'']) {
                 self.facts.unknown_step(&scope.state, program, word);
@@ -570,15 +587,18 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
-    /// Records the files that an action fills in, or that its inputs name as its output.
-    fn record_writes(&mut self, action: &str, inputs: &Node, state: &ShellState) {
+    /// Records the files that a GitHub `action` creates or edits. Its code is not known, so its name and those of its
+    /// `inputs` decide.
+    fn record_action_writes(&mut self, action: &str, inputs: &Node, state: &ShellState) {
         let place = ScriptSource::line_of(self.path, 1);
         for input in inputs.as_map().into_iter().flat_map(|it| &it.entries) {
             let value = replace_template_expressions(input.node.as_text().unwrap_or_default());
+            // An input such as `output_file` names a file that the action creates, from unknown sources.
             if input.key.text.contains("output") {
                 self.facts.made(&place, state.source(&value), ProgramOutput::default());
             }
 
+            // An action such as `replace-tokens` or `jinja2-action` is taken to edit each YAML file that it gets.
             let fills_in = |word: &&str| {
                 path::mentions_yaml(word)
                     && (action.contains("replace") || action.contains("jinja"))
@@ -634,7 +654,7 @@ impl<'r, 't> Reader<'r, 't> {
     /// Many actions deploy stacks, so they are recognized by a word in their name and an input that names the
     /// files.
     fn read_action(&mut self, action: &str, inputs: &Node, scope: &CommandScope) -> bool {
-        self.record_writes(action, inputs, &scope.state);
+        self.record_action_writes(action, inputs, &scope.state);
         self.record_builds(action, inputs, scope);
 
         if let Some(known) = DeployAction::of(action) {

@@ -35,7 +35,7 @@ impl PipelineFiles {
     ) -> Self {
         let mut files = Self::default();
         if let Value::Map(root) =
-            files.add(world, path, &inputs::with_inputs(text, None), budget).value
+            files.add_file(world, path, &inputs::with_inputs(text, None), budget).value
         {
             files.root = root;
         }
@@ -51,8 +51,11 @@ impl PipelineFiles {
         files
     }
 
-    /// Returns the tree of a file, merged into those that it includes.
-    fn add(
+    /// Parses one file of a GitLab pipeline, and records it in `sources`. Returns its tree, merged with the files that
+    /// it includes. Its own keys win.
+    ///
+    /// The result is null if the file is no mapping, as when it is empty, or if the work limit is reached.
+    fn add_file(
         &mut self,
         world: &DiscoveryFiles,
         path: &str,
@@ -125,7 +128,7 @@ impl PipelineFiles {
             return None;
         }
 
-        let tree = self.add(world, path, &text, budget);
+        let tree = self.add_file(world, path, &text, budget);
         // The `rules` are not evaluated, so it is unknown whether the variables of this file apply.
         if include.get("rules").is_some()
             && let Some(variables) = tree.get("variables").and_then(Node::as_map)

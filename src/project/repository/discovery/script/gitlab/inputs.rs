@@ -9,8 +9,10 @@ use crate::repository::discovery::script::scalar;
 /// The variable that replaces an input whose value is not known.
 const UNKNOWN: &str = "$CI_INPUT";
 
-/// Removes the `spec:` header of a file, and replaces each `$[[ inputs.NAME ]]` with its value in `inputs` or its default.
+/// Removes the `spec:` header of a GitLab file, and replaces each `$[[ inputs.NAME ]]` with its value in `inputs` or
+/// its default. An input whose value can't be inserted becomes the variable [`UNKNOWN`].
 pub(super) fn with_inputs(text: &str, inputs: Option<&Node>) -> String {
+    // The header runs from `spec:` to `---`. A file without one has no inputs.
     let start = if text.starts_with("spec:") { Some(0) } else { text.find("\nspec:") };
     let Some(end) = start.and_then(|it| Some(it + text[it..].find("\n---")?)) else {
         return text.to_owned();
@@ -23,9 +25,10 @@ pub(super) fn with_inputs(text: &str, inputs: Option<&Node>) -> String {
     while let Some((before, after)) = rest.split_once("$[[")
         && let Some((expression, after)) = after.split_once("]]")
     {
-        // GitLab inserts the value after it has parsed the file, so it must not change the syntax.
+        // GitLab inserts a value after it has parsed the file. We insert it before, so it must not change the syntax.
         let is_plain = |it: &str| !it.contains(['\n', '"', '\'', '\\', '#']) && !it.contains(": ");
         let value = input_value(expression, inputs, &header);
+        // The size limit keeps many uses of a long value from filling the memory.
         let value = value.filter(|it| is_plain(it) && result.len() < MAX_SCRIPT);
 
         // A string such as `1.10` must not become a number.

@@ -65,11 +65,13 @@ pub(super) fn is_pipeline(file: &str) -> bool {
     path::name(file).contains("gitlab-ci") || file.starts_with(".gitlab/")
 }
 
-/// Returns the paths of the files that the project's pipeline includes or triggers.
+/// Returns the paths of the files that `.gitlab-ci.yml` includes, or starts as child pipelines. That file itself is
+/// left out.
 pub(in crate::repository::discovery) fn included_files(world: &DiscoveryFiles) -> Vec<String> {
     let budget = ScriptBudget::default();
     let Some(files) = main_files(world, &budget) else { return Vec::new() };
 
+    // Child pipelines are found by building all jobs. Skip that work if no job can have a `trigger`.
     let has_children = files.sources.all().any(|(_, file)| file.text.contains("trigger"));
     let sources = if has_children {
         with_children(world, files, Parent::None, &budget)
@@ -223,15 +225,18 @@ impl<'a> Builder<'a> {
         definitions
     }
 
-    /// Returns a job with all that it inherits.
+    /// Returns the keys of the GitLab job `name`, with those that it gets from `extends`, `!reference` and `default`.
+    /// Afterward, `self.is_incomplete` says whether one of these parts could not be read.
     fn job(&mut self, name: &str) -> Map {
         self.is_incomplete = false;
         let extended = self.extended(name, 0);
         let Value::Map(mut job) = self.resolved(&extended, 0).value else { return Map::default() };
 
         let root = &self.files.root;
+        // Of the keys of `default`, only these scripts matter for a deploy. GitLab also accepts them at the top level.
         for key in ["before_script", "after_script"] {
             let default = root.get("default").and_then(|it| it.as_map()?.entry(key));
+            // The default applies unless the job has its own script, or opts out with `inherit: {default: false}`.
             let is_wanted = job.get(key).is_none() && inherits(&job, "default", key);
             if is_wanted && let Some(entry) = default.or_else(|| root.entry(key)) {
                 let mut entry = entry.clone();
@@ -242,9 +247,11 @@ impl<'a> Builder<'a> {
         job
     }
 
-    /// Returns the top-level entry `name`, merged into those that it extends.
+    /// Returns the top-level entry `name` of a GitLab pipeline, merged with the entries that its `extends` lists. Later
+    /// ones override earlier ones, and its own keys win. `depth` counts the `extends` and `!reference` that led here.
     fn extended(&mut self, name: &str, depth: usize) -> Node {
         let own = self.files.root.get(name);
+        // The entry can be in a remote include, which we lack. The depth limit ends cycles.
         let Some(own) = own.filter(|it| depth < MAX_DEPTH && self.budget.spend(size(it))) else {
             self.is_incomplete = true;
             return Node::default();
@@ -253,6 +260,7 @@ impl<'a> Builder<'a> {
         let mut node = Node::default();
         for parent in one_or_more(own.get("extends")).iter().filter_map(Node::as_text) {
             let parent = self.extended(parent, depth + 1);
+            // A parent that could not be read is null, and merging it would erase the earlier ones.
             if !parent.is_null() {
                 merge(&mut node, parent);
             }

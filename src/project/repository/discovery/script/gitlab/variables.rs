@@ -41,7 +41,10 @@ pub(super) struct VariableOverrides {
 }
 
 impl VariableOverrides {
-    /// Collects them from `workflow:rules`, conditional includes and the `dotenv` reports of the jobs.
+    /// Collects the variables whose values a GitLab pipeline can replace at run time.
+    ///
+    /// `workflow:rules` and includes with `rules` replace only global values. The `dotenv` report of one of the `jobs`
+    /// also replaces the values that a later job sets itself.
     pub(super) fn of<'a>(files: &PipelineFiles, jobs: impl Iterator<Item = &'a Map>) -> Self {
         let rules = flattened(files.root.get("workflow").and_then(|it| it.get("rules")));
         let mut global = files.conditional.clone();
@@ -53,7 +56,9 @@ impl VariableOverrides {
             for file in one_or_more(reports).iter().filter_map(Node::as_text) {
                 let lines = lines(job, &["before_script", "script", "after_script"]);
                 let text = lines.iter().filter_map(Node::as_text).collect::<Vec<_>>().join("\n");
+                // Find the names in lines such as `echo TAG=1 >> build.env`.
                 all.add_lines(&text, file);
+                // If no line names the report, some program writes it, and it can have any variable.
                 all.is_open |= !text.contains(file);
             }
         }
@@ -135,13 +140,17 @@ fn variables_of_rules(job: &Map) -> Vec<Option<&Node>> {
     rules.into_iter().map(|it| it.get("variables")).collect()
 }
 
-/// Returns the variables of a job in a child pipeline. Those of the job that triggers it take precedence.
+/// Returns the variables of a job in a GitLab child pipeline. Those of the job that triggers it take precedence.
+///
+/// `own` and `trigger` have a set of variables for each way in which these jobs run, such as each row of a matrix. The
+/// result has one for each pair.
 pub(super) fn below(
     own: &[JobVariables],
     trigger: &[JobVariables],
     budget: &ScriptBudget,
 ) -> Vec<JobVariables> {
     let pairs = trigger.iter().flat_map(|outer| own.iter().map(move |it| (it.clone(), outer)));
+    // The pairs can be many, so they are limited, and each copied variable counts as 64 bytes of work.
     let pairs = budget
         .exceeded_limits
         .take(Limit::Repetitions, pairs)
@@ -151,6 +160,7 @@ pub(super) fn below(
         for (name, value) in &outer.values {
             inner.set(name, value.clone());
         }
+        // A value that is uncertain in the triggering job stays so in the child.
         inner.doubtful.extend(outer.doubtful.iter().cloned());
         inner
     });
@@ -233,7 +243,8 @@ impl JobVariables {
         pattern.replace_all(text, value).into_owned()
     }
 
-    /// Returns what [`Self::expand`] puts in place of one variable.
+    /// Returns what [`Self::expand`] puts in place of one variable: its expanded value, or a placeholder if that is
+    /// unknown. `depth` counts the variables that led here, which ends cycles such as `A: $A`.
     fn expand_variable(
         &self,
         name: &str,
@@ -241,18 +252,24 @@ impl JobVariables {
         depth: usize,
         budget: &ScriptBudget,
     ) -> String {
+        // A doubtful value is one that may be replaced at run time, for example by a `dotenv` report.
         let is_too_doubtful = must_be_certain && self.doubtful.contains(name);
         let is_usable = depth < MAX_CHAIN && !is_too_doubtful;
         match self.values.get(name) {
+            // The cost is a rough estimate for matching a regex against the value.
             Some(Some(value)) if is_usable && budget.spend(256 + 16 * value.len()) => {
                 self.expand(value, must_be_certain, depth + 1, budget)
             }
+            // This is the root of the repository. That suffices to find files, but its absolute path is not known.
             _ if name == "CI_PROJECT_DIR" && !must_be_certain => path::rooted(""),
             _ => placeholder::variable(name, None),
         }
     }
 
-    /// Gives a shell the variables, and the job's `environment`.
+    /// Exports the variables of a GitLab job in the shell `state`, and records the name of the job's `environment`.
+    ///
+    /// A variable gets two values: a likely one, which helps to find files, and a *literal*, which is used to
+    /// interpolate the stack files and so must be certain.
     pub(in crate::repository::discovery::script) fn apply(
         &self,
         environment: Option<&str>,
@@ -260,9 +277,11 @@ impl JobVariables {
         budget: &ScriptBudget,
     ) {
         for (name, value) in &self.values {
+            // Start by exporting the variable with an unknown value.
             state.forget(name);
             let Some(value) = value else { continue };
             state.variables.insert(name, &self.expand(value, false, 0, budget));
+            // A doubtful value may be replaced at run time, so neither it nor a value that uses it is a literal.
             let exact = self.expand(value, true, 0, budget);
             if placeholder::is_known(&exact) && !self.doubtful.contains(name) {
                 state.set_literal(name, Some(&exact));

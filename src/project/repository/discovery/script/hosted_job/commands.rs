@@ -86,7 +86,8 @@ impl<'t> JobCommands<'t> {
         self.loaded.extend(content_of_text(&text));
     }
 
-    /// Follows the loaded files to their contents, and returns all names that the job might set.
+    /// Returns the names of all variables that the job might set, including those in the files that it loads, as with
+    /// `. ./app.env`. Returns `None` if it loads unknown content, which can set any variable.
     pub(super) fn finish(mut self) -> Option<VariableNames> {
         // A job that writes an env file means it to be loaded, even if no command shows how.
         let env_files = self.written.iter().filter(|(name, _)| name.contains("env"));
@@ -96,10 +97,13 @@ impl<'t> JobCommands<'t> {
         while let Some(content) = self.loaded.pop() {
             let Content::File(name) = content else { return None };
             if followed.insert(name.clone()) {
+                // This adds the names in the repository's files with this name.
                 let is_committed = self.read_files_named(&name)?;
                 match self.written.get(&name) {
+                    // What the job writes to the file is loaded too, as after `cat base.env >> app.env`.
                     Some(contents) => self.loaded.extend_from_slice(contents),
                     None if is_committed => {}
+                    // Neither the repository nor a command shows what is in the file.
                     None => return None,
                 }
             }
@@ -148,7 +152,10 @@ impl<'t> JobCommands<'t> {
         Some(output)
     }
 
-    /// Reads a command that gets this `input`, and returns what it prints.
+    /// Records what a command of any kind writes to files and loads as variables. Returns what it prints for this
+    /// `input`, or `None` if it might set any variable.
+    ///
+    /// Conditions are not evaluated, so all branches count.
     fn read_command(&mut self, command: &ShellCommand, input: &[Content]) -> Option<Vec<Content>> {
         match command {
             ShellCommand::Simple(SimpleCommand { words, redirects, .. }) => {
@@ -175,6 +182,7 @@ impl<'t> JobCommands<'t> {
             }
             ShellCommand::Function { name, body } => {
                 self.functions.insert(name.clone());
+                // The body is read once for all calls, so its input is unknown. The definition itself prints nothing.
                 self.read_all(body.iter(), &[Content::Unknown]).map(|_| Vec::new())
             }
         }
@@ -201,25 +209,32 @@ impl<'t> JobCommands<'t> {
         }
     }
 
-    /// Reads the unexpanded words of a simple command, and returns what it prints.
+    /// Records what a simple command with these unexpanded `words` writes to files and loads as variables. Returns what
+    /// it prints for this `input`, or `None` if it might set any variable.
     fn read_words(&mut self, words: &[String], input: &[Content]) -> Option<Vec<Content>> {
         for script in words.iter().flat_map(|it| substitutions(it)) {
             self.read_text(script)?;
         }
 
+        // Skip assignments and wrappers, as in `TAG=1 sudo docker …`.
         let words = &words[words.iter().take_while(|it| is_assignment(it)).count()..];
         let command = without_wrappers(words);
         let [program, arguments @ ..] = &words[command.start..] else {
-            // Without a command, `env` prints all variables, and a shell runs its input.
-            let is_shell = command.target == WrapperTarget::Input;
-            return (!is_shell).then(|| if words.is_empty() { input.to_vec() } else { unknown() });
+            // A shell without a script runs its input, as in `curl … | sh`.
+            if command.target == WrapperTarget::Input {
+                return None;
+            }
+            // `$(< app.env)` has no words, and yields its input. A wrapper alone, such as `env`, can print anything.
+            return Some(if words.is_empty() { input.to_vec() } else { unknown() });
         };
 
         match command.target {
+            // Nothing runs, as with `bash -n deploy.sh`.
             WrapperTarget::Nothing => Some(Vec::new()),
+            // A script that is given as text, as in `sh -c '…'`, is not read.
             WrapperTarget::Script | WrapperTarget::Input => None,
             WrapperTarget::ScriptFile => self.call(&unquoted(program)),
-            // As in `env $(cat app.env) docker …`.
+            // In `env $(cat app.env) docker …`, this word supplies variables, and the program follows it.
             WrapperTarget::Program if whole_substitution(program).is_some() => {
                 self.export(program)?;
                 self.read_words(arguments, input)
@@ -228,7 +243,11 @@ impl<'t> JobCommands<'t> {
         }
     }
 
-    /// Reads the call of a `program`, whose `arguments` still have their quotes, and returns what it prints.
+    /// Records what the call of a `program` writes to files and loads as variables. Its `arguments` still have their
+    /// quotes.
+    ///
+    /// Returns the parts of its output that could hide the names of variables, which matters if a job loads that
+    /// output. Returns `None` if the call itself might set any variable, as that of an unknown program does.
     fn read_program(
         &mut self,
         program: &str,
@@ -243,13 +262,18 @@ impl<'t> JobCommands<'t> {
         };
 
         match program {
+            // The body of a function was read at its definition.
             _ if self.functions.contains(program) => Some(unknown()),
+            // Programs such as `cd` and `mkdir` change no file's content, and print no assignments.
             _ if is_in(QUIET) => Some(Vec::new()),
             _ if program.contains('/') => self.call(program),
             "echo" => Some(content_of_text(&operands.join(" "))),
+            // A `%s` can stand for any text, just as a variable can.
             "printf" => Some(content_of_text(&operands.first()?.replace('%', "$"))),
             "cat" | "sort" | "uniq" => Some(with_files(&operands)),
+            // The first operand is the pattern.
             "grep" | "egrep" => Some(with_files(operands.get(1..)?)),
+            // With an operand, `xargs` runs a command that is not followed.
             "xargs" => operands.is_empty().then(|| input.to_vec()),
             "tee" | "touch" => {
                 let content = if program == "tee" { input } else { &[] };
@@ -268,9 +292,11 @@ impl<'t> JobCommands<'t> {
                 }
                 Some(unknown())
             }
+            // These programs run no code of the repository, but may write any file that they get, as in `--out=a.env`.
             _ if is_in(HARMLESS) || only_changes_named_files(program, &operands) => {
                 for word in arguments.iter().map(|it| unquoted(it)) {
                     let path = word.rsplit('=').next().unwrap_or_default();
+                    // Except for `$GITHUB_ENV`, a name with a variable, such as `"$TOKEN"`, is not taken for a file.
                     if is_github_env(path) || !has_expansion(path::name(path)) {
                         self.write(path, &unknown());
                     }

@@ -46,17 +46,20 @@ pub(crate) struct JobVariables {
 }
 
 impl JobVariables {
-    /// Reads the job with the ID `job` up to the end of the step with the index `step`. Returns `None` if it might set
-    /// any variable.
+    /// Collects the variables that a job of the GitHub `workflow` might have set when it deploys, so that we can tell
+    /// that another one is not set. `job` is its ID, and `step` the index of the step that deploys, which is read too.
+    ///
+    /// Returns `None` if the job might set any variable, or has a part that we don't understand.
     pub(crate) fn before(tree: &Tree, workflow: &str, job: &str, step: usize) -> Option<Self> {
         let text = tree.text(workflow)?;
         let root = yaml::parse(SourceId::default(), &text).root;
         let job = root.get("jobs")?.get(job)?;
         let steps = job.get("steps")?.as_list()?.get(..=step)?;
         let deploy_step = steps.last()?;
-        // Another action can run its command on a server, which has variables of its own.
+        // An action other than the known deploy actions can run its command on a server, which has its own variables.
         let action = deploy_step.get("uses").and_then(Node::as_text);
         let runs_on_runner = action.is_none_or(|it| DeployAction::of(&it.to_lowercase()).is_some());
+        // A reusable workflow is only a part of a run, and its callers are not read here.
         if is_reusable(&root) || !runs_on_runner {
             return None;
         }
@@ -73,6 +76,7 @@ impl JobVariables {
                 None if runs_in_bash(&root, job, step) => {
                     commands.read_step(step.get("run")?.as_text()?)?;
                 }
+                // Scripts for other shells, such as PowerShell, are not read.
                 None => return None,
             }
         }
@@ -118,17 +122,22 @@ fn runs_in_bash(workflow: &Node, job: &Node, step: &Node) -> bool {
     }
 }
 
-/// Adds what a step that `uses` an action sets. Returns `None` if that is not known.
+/// Adds to `commands` the variables that a step of a GitHub job sets with the action that it `uses`. Returns `None` if
+/// the action might set any variable.
 fn read_action(uses: &str, inputs: Option<&Node>, commands: &mut JobCommands) -> Option<()> {
     let uses = uses.to_lowercase();
+    // An action that is no known deploy action is accepted only if it is known to be harmless.
     let Some(action) = DeployAction::of(&uses) else {
         let name = uses.split('@').next()?;
+        // With `repository`, `actions/checkout` brings scripts and env files that we can't read.
         let has_other_repository = inputs.is_some_and(|it| it.get("repository").is_some());
+        // `OPEN_ACTIONS`, such as `actions/download-artifact`, bring files from other jobs or run the user's code.
         let is_known = ProgramAction::of(name) == ProgramAction::Reads
             && !OPEN_ACTIONS.iter().any(|it| name.starts_with(it));
         return (is_known && !has_other_repository).then_some(());
     };
 
+    // The input may belong to a later release of the action, which could set any variable from it.
     if action.has_unknown_input(inputs) {
         return None;
     }

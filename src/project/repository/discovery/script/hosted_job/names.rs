@@ -20,7 +20,10 @@ impl VariableNames {
         self.assigned.insert(name.to_owned());
     }
 
-    /// Records the words of a script or an env file.
+    /// Records what a script or an env file does with each word that can be the name of a variable.
+    ///
+    /// `TAG=1` and `${TAG:=1}` assign it, and `$TAG` uses it. A plain `TAG` is a *mention*, which might set the
+    /// variable, as in `read TAG`.
     pub(super) fn mention(&mut self, text: &str) {
         for (before, word, after) in words(text) {
             let is_expanded = before.ends_with('$') || before.ends_with("${");
@@ -32,7 +35,7 @@ impl VariableNames {
             if is_expanded {
                 self.used.insert(word.to_owned());
             }
-            // In the format of `printf`, a name can directly follow `\n`.
+            // In `printf 'A=1\nTAG=2'`, the word is `nTAG`, so the name starts after its first letter.
             if before.ends_with('\\') {
                 self.mentioned.insert(word[1..].to_owned());
             }

@@ -21,8 +21,8 @@ struct ParsedMakefile {
 }
 
 impl ParsedMakefiles {
-    /// Returns the Makefile at `path`. Each call costs the same, so the cache does not affect how far a script is
-    /// followed.
+    /// Returns the parsed form of the Makefile at `path`, which has this `text`. A cached result is charged to the work
+    /// limit, `budget`, as much as parsing was, so the cache does not affect how far a script is followed.
     pub(super) fn get(
         &mut self,
         world: &DiscoveryFiles,
@@ -30,6 +30,7 @@ impl ParsedMakefiles {
         text: &str,
         budget: &ScriptBudget,
     ) -> Rc<Makefile> {
+        // With too little budget, parse again, so that the result is cut short just as it would be without the cache.
         if let Some(known) = self.0.get(path).filter(|it| budget.can_afford(it.cost)) {
             budget.spend(known.cost);
             return Rc::clone(&known.content);
@@ -37,6 +38,7 @@ impl ParsedMakefiles {
 
         let spent_before = budget.spent();
         let content = Rc::new(read(world, path, text, budget));
+        // A result that was cut short must not be reused.
         if !budget.is_exceeded() {
             let cost = budget.spent() - spent_before;
             self.0.insert(path.to_owned(), ParsedMakefile { content: Rc::clone(&content), cost });

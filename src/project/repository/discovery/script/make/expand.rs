@@ -195,11 +195,14 @@ impl MakeScope<'_, '_> {
         }
     }
 
-    /// Evaluates `$(wildcard patterns)`.
+    /// Evaluates Make's `$(wildcard patterns)`: returns the paths of the repository's files that match, separated by
+    /// spaces.
     fn wildcard(&mut self, patterns: &str, depth: usize) -> String {
         let patterns = self.expand(patterns, depth);
+        // The first of `folders` is the most likely working directory.
         let folder = self.state.folders.first().map_or("", |it| it);
 
+        // Each search and each match counts towards the work limit by a rough estimate. The list ends at that limit.
         let paths: Vec<_> = patterns
             .split_whitespace()
             .take_while(|it| self.budget.spend(SEARCH + 64 * it.len() + self.world.search_cost()))
@@ -214,9 +217,11 @@ impl MakeScope<'_, '_> {
 
     /// Evaluates `$(foreach name,list,body)`. The name and the list are already expanded.
     fn foreach(&mut self, name: &str, list: &str, body: &str, depth: usize) -> String {
+        // The loop's variable is stored with the automatic ones, such as `$@`, and is restored afterward.
         let shadowed = self.automatic.get(name).cloned();
 
         let mut results = Vec::new();
+        // A long list is cut short by the limits on repetitions and on work.
         for word in self.budget.exceeded_limits.take(Limit::Repetitions, list.split_whitespace()) {
             if !self.budget.spend(64 + name.len() + word.len()) {
                 break;

@@ -50,6 +50,8 @@ pub(in crate::repository::discovery) struct MakeCall<'c> {
     pub(in crate::repository::discovery) nesting: usize,
 }
 
+/// Records the deploys in a Makefile. A user can start any target, so each is interpreted as if by `make TARGET`,
+/// without variables on the command line.
 pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let budget = facts.budget.clone();
     let make = read(world, &script.path, &script.text, &budget);
@@ -57,10 +59,11 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     let mut scope =
         MakeScope::new(world, &budget, &make, &script.path, &arguments, start(&script.path));
 
-    let trail = scope.base.run_state.clone();
+    let initial_run_state = scope.base.run_state.clone();
     for target in scope.targets.clone() {
         facts.begin_run(format!("{} {target}", script.path));
-        scope.base.run_state.clone_from(&trail);
+        // Each goal starts afresh, without the built targets or effects such as `docker stack rm` of the one before.
+        scope.base.run_state.clone_from(&initial_run_state);
         scope.built.clear();
         scope.build(&target, 0, facts);
     }
@@ -200,19 +203,25 @@ impl<'s, 't> MakeScope<'s, 't> {
         }
     }
 
-    /// Returns the rules for a target, and the text that `%` stands for in them.
+    /// Returns the rules of a Makefile that apply to a `target`, and the *stem*, which is the text that `%` stands for
+    /// in them. For `deploy-shop` and the pattern rule `deploy-%:`, it is `shop`. Without a pattern rule, it is
+    /// unknown.
     fn rules_for(&self, target: &str) -> (Vec<&'s MakeRule>, String) {
         let mut rules = self.rules.get(target).cloned().unwrap_or_default();
         let mut stem = placeholder::variable("*", None);
 
+        // Files get no pattern rule here. Otherwise, a catch-all `%:` would run for a prerequisite such as `stack.yml`.
         let is_file = target.contains(['.', '/']);
+        // Make looks for a pattern rule only if the target has no commands of its own.
         if rules.iter().all(|it| it.commands.is_empty()) && !is_file {
             self.budget.spend(16 * self.rules.len());
+            // A pattern is also tried as a goal by itself, and must not match its own name.
             let others = self.rules.iter().filter(|(pattern, _)| *pattern != target);
             let patterns = others.filter_map(|(pattern, rules)| {
                 let (start, end) = pattern.split_once('%')?;
                 Some((target.strip_circumfix(start, end)?, rules))
             });
+            // Of several matching patterns, Make takes the one with the shortest stem.
             if let Some((text, more)) = patterns.min_by_key(|(stem, _)| stem.len()) {
                 rules.extend(more);
                 text.clone_into(&mut stem);
@@ -314,10 +323,11 @@ impl<'s, 't> MakeScope<'s, 't> {
         self.state.may_have_unknown_variables |= is_missing;
     }
 
-    /// Exports those variables of the included env files that Make passes to recipes.
+    /// Exports those variables of the included env files that Make passes to recipes. `include .env` alone passes none:
+    /// that takes an `export` in the file, or `export NAME` or a bare `export` in the Makefile.
     fn export_included(&mut self) {
         let make = self.make;
-        let inputs = self.inputs.len();
+        let input_count = self.inputs.len();
 
         for (name, included) in self.included.clone() {
             let is_exported =
@@ -326,15 +336,18 @@ impl<'s, 't> MakeScope<'s, 't> {
                 continue;
             }
 
+            // The expansion clears this flag if it has to guess.
             self.is_exact = true;
             let value = self.value(&name, 0);
+            // A value with `ROOTED` depends on the absolute path of the repository, which is not known.
             let is_known =
                 self.is_exact && placeholder::is_known(&value) && !value.contains(path::ROOTED);
             let formula = is_known.then(|| UnexpandedValue::literal(&value));
             self.state.export_from_file(&name, &included.path, formula.as_ref());
         }
 
-        self.inputs.truncate(inputs);
+        // Expanding has added the undefined variables in these values to `inputs`, but Docker need not get those.
+        self.inputs.truncate(input_count);
     }
 
     /// Reads the variables of an included env file, except those that the Makefile certainly assigns afterward.
@@ -397,30 +410,34 @@ impl<'s, 't> MakeScope<'s, 't> {
         Some(layer).filter(|it| !(is_included || (is_passed && it.defaulted.contains(name))))
     }
 
-    /// Follows one command of a recipe.
+    /// Interprets one `command` of a Makefile's recipe, which starts on this `line`, and records its deploys in
+    /// `facts`.
     fn run(&mut self, line: usize, command: &str, facts: &mut ScriptFacts) {
+        // Each command has its own shell, so it starts from the same state.
         self.state.clone_from(&self.base);
+        // The prefixes `@`, `-` and `+` are for Make, and don't reach the shell.
         let text = self.expand(command.trim_start().trim_start_matches(['@', '-', '+']), 0);
 
-        // Only Docker and the scripts that run it need the environment.
-        if ["stack", "compose"].iter().any(|it| text.contains(it))
-            || mentions_renderer(&text)
-            || starts(self.world, &text)
-        {
+        // Exporting is costly, so it is done only for Docker, for `envsubst`, and for calls of deploy scripts.
+        let may_run_docker = ["stack", "compose"].iter().any(|it| text.contains(it));
+        if may_run_docker || mentions_renderer(&text) || starts(self.world, &text) {
             self.export();
         }
 
         let mut state = std::mem::take(&mut self.state);
+        // A variable that the command uses and nothing sets must come from the user, so Docker gets it too.
         state.given.extend(self.inputs.drain(..));
         let lines = (line..line + text.split('\n').count()).collect();
         let place = ScriptSource { path: self.path.to_owned(), is_document: false, text, lines };
         let mut runner = ShellInterpreter::new(self.world, &place, facts);
         runner.nesting = self.nesting;
+        // Effects such as `docker stack rm` carry over to the next command.
         self.base.resume(&runner.script(state, &place.text));
     }
 
-    /// Adds the variables that Make passes to a recipe to the state.
+    /// Exports in the shell state the variables that Make passes to the commands of the current target.
     fn export(&mut self) {
+        // A layer is one set of assignments: those of the command line, of a target, or of the whole Makefile.
         let layers = self.layers();
         let mut exported: BTreeSet<&String> = layers.iter().flat_map(|it| &it.exported).collect();
         if self.make.exports_all {
@@ -429,13 +446,15 @@ impl<'s, 't> MakeScope<'s, 't> {
         exported.retain(|it| !self.make.unexported.contains(*it));
 
         let defaulted = layers.iter().flat_map(|it| &it.defaulted).cloned();
+        // This is a rough estimate of the bytes that are copied, for the work limit.
         let cost = self.state.size() / 4 + 64 * (exported.len() + defaulted.clone().count());
         if !self.budget.spend(cost) {
             return;
         }
+        // `TAG ?= 1` expects the variable from the environment, so it counts as passed even without `export`.
         self.state.given.extend(defaulted);
 
-        // The undefined variables in exported values do not count as inputs.
+        // Expanding adds the undefined variables in these values to `inputs`. Drop them, as Docker need not get those.
         let input_count = self.inputs.len();
         for name in exported {
             self.export_variable(name);
@@ -443,18 +462,22 @@ impl<'s, 't> MakeScope<'s, 't> {
         self.inputs.truncate(input_count);
     }
 
-    /// Exports one variable, with its value unless that may be overridden.
+    /// Exports a variable that Make passes to a recipe. If the Makefile certainly decides its value, that is recorded
+    /// too. Otherwise, only its name is added to `given`, the exported names.
     fn export_variable(&mut self, name: &str) {
+        // The layer is the set of assignments that decides: of the command line, of a target, or of the whole Makefile.
         let layer = self.layer_of(name);
         let is_global = layer.is_some_and(|it| std::ptr::eq(it, &raw const self.make.global));
+        // An included file that the repository lacks can override a global assignment.
         let may_be_in_missing_file = self.lacks_include && is_global;
 
-        // The environment overrides a value that is set with `?=`.
-        let is_open = match layer {
+        let may_have_other_value = match layer {
+            // Conditions such as `ifeq` are not evaluated, and the environment overrides a value that is set with `?=`.
             Some(layer) => layer.conditional.contains(name) || layer.defaulted.contains(name),
+            // Without a layer, there is only something to do for a value of an env file that is not exported yet.
             None => self.state.given.contains(name) || !self.included.contains_key(name),
         };
-        if is_open || may_be_in_missing_file {
+        if may_have_other_value || may_be_in_missing_file {
             self.state.given.insert(name);
             return;
         }

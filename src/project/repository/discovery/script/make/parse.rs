@@ -54,7 +54,7 @@ pub(in crate::repository::discovery::script) fn rules(text: &str) -> Vec<MakeRul
     make.rules
 }
 
-/// Reads a Makefile with those that it includes.
+/// Parses the Makefile at `path`, which has this `text`, together with the variables of the Makefiles that it includes.
 pub(super) fn read(
     world: &DiscoveryFiles,
     path: &str,
@@ -62,8 +62,10 @@ pub(super) fn read(
     budget: &ScriptBudget,
 ) -> Makefile {
     let mut make = Makefile::default();
+    // Returns the text of an included Makefile, unless it is missing or the work limit is reached.
     let included = |file: &str| {
         let file = path::join(path::folder(path), file);
+        // A file such as `prod.env` is taken for an env file, which is read later so that its values are traced to it.
         if !world.has_file(&file) || path::name(&file).contains("env") {
             return None;
         }
@@ -132,7 +134,10 @@ fn read_into(
     }
 }
 
-/// Reads the variables of an included Makefile. A file that cannot be followed is noted as an env file.
+/// Adds to `make` the variables of a `file` that a Makefile includes. `included` returns its text if it is a Makefile.
+/// `is_conditional` means that the `include` is inside a condition such as `ifeq`.
+///
+/// A file that is not read here is noted for later if it has the name of an env file, and is otherwise ignored.
 fn read_include(
     make: &mut Makefile,
     file: &str,
@@ -142,8 +147,9 @@ fn read_include(
     budget: &ScriptBudget,
 ) {
     match included(file) {
+        // Conditions are not evaluated, so a conditional file may not apply. The depth limit ends cycles.
         Some(text) if depth < MAX_INCLUDE_DEPTH && !is_conditional => {
-            // Its rules are followed when the file itself is read.
+            // Drop its rules, which are followed when that file is interpreted by itself.
             let rules = std::mem::take(&mut make.rules);
             read_into(make, &text, depth + 1, included, budget);
             make.rules = rules;
@@ -247,15 +253,20 @@ impl MakeVariables {
     }
 }
 
-/// Reads a rule, or a target-specific variable.
+/// Adds one line of a Makefile to `make`: a rule such as `deploy: build`, or a target-specific variable such as
+/// `deploy: TAG = 1`. `is_conditional` means that the line is inside a condition such as `ifeq`.
 fn rule(line: usize, text: &str, is_conditional: bool, make: &mut Makefile, budget: &ScriptBudget) {
     let Some((targets, rest)) = text.split_once(':') else { return };
+    // A first command can follow a `;`.
     let (needs, command) =
         rest.split_once(';').map_or((rest, None), |(needs, command)| (needs, Some(command)));
+    // Drop the second colon of `deploy:: build`, and a comment.
     let needs = needs.trim_start_matches(':').split('#').next().unwrap_or_default();
 
+    // A `=` inside a reference, as in `$(FILES:.in=.yml)`, assigns nothing.
     let is_variable = needs.split('$').next().is_some_and(|it| it.contains('='));
     if is_variable {
+        // Each target gets a copy of the variable, which counts towards the work limit.
         for target in targets.split_whitespace().take_while(|_| budget.spend(COMMAND + rest.len()))
         {
             let variables = make.specific.entry(target.to_owned()).or_default();
