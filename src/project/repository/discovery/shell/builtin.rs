@@ -82,12 +82,17 @@ impl ShellInterpreter<'_, '_> {
     fn set(&self, state: &mut ShellState, words: &[String]) {
         let (options, operands) = split_set_arguments(words);
         set_options(state, options);
+        // With only options, as in `set -e`, the arguments stay.
         let Some(operands) = operands else { return };
 
-        // `eval set -- "$(getopt …)"` only sorts the arguments, and `set -- "$@"` keeps them.
+        // Inside `eval`, operands that are all unknown are taken for `eval set -- "$(getopt …)"`, which only sorts the
+        // arguments.
+        let are_all_unknown =
+            !operands.is_empty() && !operands.iter().any(|it| placeholder::is_known(it));
+        let only_sorts = self.evals > 0 && are_all_unknown;
+        // This is what `"$@"` expands to if the caller is not known. `set -- "$@"` keeps the arguments.
         let unknown_list = placeholder::variable("@", None);
-        let is_sorted = self.evals > 0 && !operands.iter().any(|it| placeholder::is_known(it));
-        if (is_sorted && !operands.is_empty()) || operands == std::slice::from_ref(&unknown_list) {
+        if only_sorts || operands == std::slice::from_ref(&unknown_list) {
             return;
         }
 
@@ -113,7 +118,7 @@ impl ShellInterpreter<'_, '_> {
                 words.iter().rfind(|it| !it.starts_with('-')).cloned().unwrap_or_default()
             }
             "git" if words.iter().any(|it| it == "--show-toplevel") => path::rooted(""),
-            "ls" => self.listed(state, words).join("\n"),
+            "ls" => self.ls_output(state, words).join("\n"),
             _ => return None,
         })
     }
@@ -150,18 +155,21 @@ impl ShellInterpreter<'_, '_> {
             if there.is_empty() { vec![path::join(first, wanted)] } else { there }.into();
     }
 
-    fn listed(&self, state: &ShellState, words: &[String]) -> Vec<String> {
+    /// Returns the lines that `ls` prints for the arguments `words`, going by the files of the repository. Scripts use
+    /// this to find their stacks, as in `for file in $(ls stacks)`. Options are ignored.
+    fn ls_output(&self, state: &ShellState, words: &[String]) -> Vec<String> {
         let mut found = Vec::new();
         let paths: Vec<&String> = words.iter().filter(|it| !it.starts_with('-')).collect();
         let here = "*".to_owned();
 
-        for it in if paths.is_empty() { vec![&here] } else { paths } {
-            if has_glob(it) || path::is_yaml(it) {
-                found.extend(self.glob(state, it));
+        for word in if paths.is_empty() { vec![&here] } else { paths } {
+            // A glob or a YAML file is printed with its path. Any other word is taken for a directory.
+            if has_glob(word) || path::is_yaml(word) {
+                found.extend(self.glob(state, word));
                 continue;
             }
             // `ls DIRECTORY` prints names without the directory.
-            let inside = self.glob(state, &format!("{}/*", it.trim_end_matches('/')));
+            let inside = self.glob(state, &format!("{}/*", word.trim_end_matches('/')));
             found.extend(inside.iter().map(|it| path::name(it).to_owned()));
         }
         found
@@ -202,7 +210,8 @@ impl ShellInterpreter<'_, '_> {
     }
 }
 
-/// Returns the mark that `xargs` replaces, and the command after its options.
+/// Splits the arguments of `xargs` into the mark that stands for each item, such as the `%` of `-I %`, and the command
+/// that it runs. Returns `None` if an option lacks its value.
 fn xargs_arguments(words: &[String]) -> Option<(&str, &[String])> {
     let mut rest = words;
     let mut mark = "{}";
@@ -218,6 +227,7 @@ fn xargs_arguments(words: &[String]) -> Option<(&str, &[String])> {
                 rest = &after[1..];
             }
             Some(attached) => mark = attached,
+            // These options take the next word as their value.
             None if matches!(option.as_str(), "-n" | "-P" | "-L") => rest = after.get(1..)?,
             None => {}
         }
@@ -312,21 +322,23 @@ fn shift(state: &mut ShellState) {
     state.variables.insert("@", all.split_once(' ').map_or("", |(_, rest)| rest));
 }
 
-/// Interprets `shift` in a script whose caller is not known.
+/// Interprets `shift` in a script whose caller is not known, so that its arguments are placeholders.
 ///
 /// After `stage=$1; shift; name=$1`, the two variables must not share a placeholder, or the stage that selects a file
-/// would also name the stack. So the earlier placeholders get the numbers that their arguments have now.
+/// would also name the stack. So the placeholders in existing values are renumbered: `$2` becomes `$1`, and `$1` gets a
+/// name of its own.
 fn shift_unknown_arguments(state: &mut ShellState) {
     let before = state.variables.clone();
     for (name, value) in before.unordered().filter(|(_, value)| !placeholder::is_known(value)) {
         state.variables.insert(name, &placeholder::after_shift(value));
     }
+    // The working directory can have them too, as after `cd "$1"`.
     if !state.folders.iter().all(|it| placeholder::is_known(it)) {
         state.folders =
             state.folders.iter().map(|it| placeholder::after_shift(it)).collect::<Vec<_>>().into();
     }
 
-    // A condition can have settled any of the arguments.
+    // Even without a caller, an argument has a value inside `if [ "$2" = prod ]`. Move such values into `$1` to `$9`.
     for at in 1..=9 {
         match before.get(&(at + 1).to_string()) {
             Some(next) => state.variables.insert(&at.to_string(), next),

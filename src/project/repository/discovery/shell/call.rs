@@ -107,6 +107,8 @@ impl ShellInterpreter<'_, '_> {
             && !mentions_deploy(script)
     }
 
+    /// Interprets a call of `make` with these `arguments`, and returns the state after it. `path` and `text` are those
+    /// of the Makefile.
     fn run_make(
         &mut self,
         mut state: ShellState,
@@ -114,18 +116,23 @@ impl ShellInterpreter<'_, '_> {
         text: &str,
         arguments: &[String],
     ) -> ShellState {
-        // Without `-f`, Make runs in the directory of the Makefile.
+        // `folders` has the possible working directories, the most likely first. Without `-f`, Make runs in that of the
+        // Makefile. That directory and those above it are fallbacks in any case.
         let folder = path::folder(path);
         if options(arguments, &["-f", "--file"]).is_empty() {
             state.folders.insert(0, folder.to_owned());
         }
         state.folders.extend(path::ancestors(folder));
 
+        // The words that belong to no option are targets and assignments, as in `make deploy TAG=1`.
         let words = positionals(arguments, &["-C", "--directory", "-f", "--file"]);
+        // The limit on nested commands applies to the caller and the recipes together.
         let call = make::MakeCall { words, nesting: self.nesting };
         make::call(self.repository_files, path, text, state, &call, self.facts)
     }
 
+    /// Interprets a call of the shell script at `path`, which has this `text`, with these `arguments`. Returns a state
+    /// for each path through it.
     fn run_script(
         &mut self,
         mut state: ShellState,
@@ -133,7 +140,9 @@ impl ShellInterpreter<'_, '_> {
         text: &str,
         arguments: &[String],
     ) -> Vec<ShellState> {
+        // The caller's working directory is not always certain, so the script's own and those above it are fallbacks.
         state.folders.extend(path::ancestors(path::folder(path)));
+        // With these, a script finds its own directory, as in `cd "$(dirname "$0")"`.
         for name in ["0", "BASH_SOURCE", "BASH_SOURCE[0]"] {
             state.variables.insert(name, &path::rooted(path));
         }
@@ -141,12 +150,14 @@ impl ShellInterpreter<'_, '_> {
         for (at, it) in arguments.iter().enumerate() {
             state.variables.insert(&(at + 1).to_string(), it);
         }
+        // Without arguments, `$@` stays unknown, as for a script whose caller is not known.
         if !arguments.is_empty() {
             state.variables.insert("@", &arguments.join(" "));
         }
 
         let place = ScriptSource::whole(path, text);
         let mut runner = ShellInterpreter::new(self.repository_files, &place, self.facts);
+        // The limit on nested commands applies to both scripts together.
         runner.nesting = self.nesting;
         runner.script(state, text)
     }
@@ -165,22 +176,29 @@ impl ShellInterpreter<'_, '_> {
     }
 }
 
-/// Returns the state in which a script starts behind the words of its `wrappers`.
+/// Returns the state in which a script or a Makefile starts when the `caller` runs it.
+///
+/// `wrappers` are the words before the program, such as `env TAG=1`, and `variables` says what they do to the exported
+/// variables.
 fn state_of_callee(
     caller: &ShellState,
     wrappers: &[String],
     variables: WrapperEnvironment,
 ) -> ShellState {
     let mut state = ShellState { output: StandardStream::default(), ..caller.clone() };
+    // A new process has only the exported variables, which `given` lists.
     state.start_process();
     state.variables.retain(|it, _| caller.given.contains(it));
+    // If the caller's own commands don't need a variable, only its exact value is stored. The callee may need it.
     for (name, value) in caller.known_values() {
         state.variables.insert(&name, &value);
     }
 
+    // Such a wrapper may drop or change variables, so their exact values are not certain.
     if variables == WrapperEnvironment::Unknown {
         state.forget_literals();
     }
+    // Export the assignments among the wrappers. An option such as `--user=deploy` is none.
     for (name, value) in wrappers.iter().filter_map(|it| it.split_once('=')) {
         if is_shell_identifier(name) {
             state.set(name, value);

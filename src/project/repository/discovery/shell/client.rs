@@ -120,16 +120,18 @@ impl<'a> DockerCall<'a> {
         options(self.words, &[name]).pop().filter(|it| placeholder::is_known(it))
     }
 
-    /// Returns the TLS settings as options, including those that the script gives as variables.
+    /// Returns the TLS options with which another Docker command reaches the same daemon as this call. What the script
+    /// sets with `DOCKER_TLS_VERIFY` and `DOCKER_CERT_PATH` is turned into options too.
     fn tls_options(&self) -> Vec<String> {
         let flags = self.words.iter().filter(|it| matches!(it.as_str(), "--tls" | "--tlsverify"));
         let mut tls: Vec<_> = flags.cloned().collect();
-        // A context has its own TLS settings.
+        // `DOCKER_TLS_VERIFY` counts only with a host, because a context has its own TLS settings.
         if self.verifies_tls && self.host.is_some() && !tls.iter().any(|it| it == "--tlsverify") {
             tls.push("--tlsverify".to_owned());
         }
 
-        // The name of the variable stands for a directory that only the script's shell can work out.
+        // The certificates matter only with TLS. If only the script's shell can work out their directory, as for
+        // `~/certs`, the name of the variable stands in for it.
         let directory =
             self.certificate_directory.as_deref().filter(|_| !tls.is_empty()).map(|it| {
                 let is_literal = placeholder::is_known(it) && !it.starts_with('~');
@@ -138,6 +140,7 @@ impl<'a> DockerCall<'a> {
         for (option, file) in
             [("--tlscacert", "ca.pem"), ("--tlscert", "cert.pem"), ("--tlskey", "key.pem")]
         {
+            // An explicit option wins over the file with Docker's default name in that directory.
             let path = self.known_option(option).or_else(|| Some(format!("{}/{file}", directory?)));
             tls.extend(path.map(|it| format!("{option}={it}")));
         }

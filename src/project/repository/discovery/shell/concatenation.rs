@@ -61,20 +61,25 @@ impl ShellInterpreter<'_, '_> {
         if files.iter().any(|it| path::mentions_yaml(it)) { files } else { vec![word.to_owned()] }
     }
 
-    /// Returns the content of a `file` that gets the `printed` output. With `>>`, that follows the YAML files which
-    /// were written to it before.
+    /// Returns the content of a `file` after a command has redirected its `printed` output there.
+    ///
+    /// This lets `cat base.yml > out.yml; cat prod.yml >> out.yml` be read as one text, in which the second part can
+    /// use the anchors of the first.
     pub(super) fn content_after_write(
         &mut self,
         state: &ShellState,
         file: &str,
         printed: ProgramOutput,
     ) -> ProgramOutput {
+        // `>` replaces the content.
         if !self.facts.opened_for_appending.contains(file) {
             return printed;
         }
 
         let has_yaml =
             |content: &ProgramOutput| content.sources.iter().any(|it| path::is_yaml(&it.path));
+        // The parts are joined only if the new one consists of files with at most small changes, and if this run has
+        // written YAML to the file since its last deploy. Otherwise, the start of the file is unknown.
         let can_join = printed.text_besides_sources() != AddedText::Content;
         let earlier = can_join.then(|| self.facts.just_written(state, file)).flatten();
         let Some(earlier) = earlier.filter(|it| has_yaml(it.content)) else {
@@ -83,10 +88,11 @@ impl ShellInterpreter<'_, '_> {
 
         let mut content = earlier.content.clone();
         content.add(printed);
-        // The conditions can be related, so that no run has all of the parts.
+        // The writes are under different conditions, which may exclude each other, so the exact text is not known.
         if !earlier.has_same_conditions {
             content.added_text = content.added_text.max(AddedText::Edits);
         }
+        // The earlier write may have been skipped. Recording an unknown step makes errors in the file uncertain.
         if !earlier.is_certain {
             self.facts.unknown_step(state, ">>", file);
         }

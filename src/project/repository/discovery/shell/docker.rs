@@ -34,19 +34,21 @@ const COMPOSE_COMMANDS: [&str; 12] = [
 ];
 
 impl ShellInterpreter<'_, '_> {
-    /// Interprets a Docker command, even behind a wrapper such as `sudo`. Returns `None` for other
-    /// programs.
+    /// Interprets a command of Docker or Compose, even behind a wrapper such as `sudo`, and returns the states after
+    /// it. Returns `None` if the caller must treat the command `words` like any other program.
     pub(super) fn docker(
         &mut self,
         state: &ShellState,
         words: &[String],
     ) -> Option<Vec<ShellState>> {
-        // Most commands have only options, paths and messages as arguments.
+        // This only saves time. Most commands have just options, paths and messages as arguments, and no word like
+        // `stack`.
         let may_be_subcommand = |word: &String| {
             !word.starts_with('-')
                 && word.as_bytes().iter().all(|it| matches!(it, b'a'..=b'z' | b'-'))
         };
         if words.iter().skip(1).any(may_be_subcommand) {
+            // `swarm-plan diff --script` writes a script that deploys, so it counts like `docker stack deploy`.
             if let Some(after) = self.release_command(state, words) {
                 return Some(after);
             }
@@ -55,6 +57,7 @@ impl ShellInterpreter<'_, '_> {
             }
         }
 
+        // That leaves Compose, as `docker-compose` or as `docker compose`.
         let is_standalone =
             |word: &str| matches!(path::name(word), "docker-compose" | "docker-compose.exe");
         let at = words.iter().position(|it| is_standalone(it) || path::name(it) == "compose")?;
@@ -130,7 +133,8 @@ impl ShellInterpreter<'_, '_> {
         state
     }
 
-    /// Records a login with a temporary password of AWS, Google or Azure.
+    /// Records the command `words` if it is a registry login with `aws`, `gcloud` or `az` that gives Docker a temporary
+    /// password. Once that password has expired, a node that gets a task cannot pull the image.
     fn record_cloud_login(&mut self, state: &ShellState, words: &[String]) {
         let expiry = if subcommand(words, &["ecr"], &["get-login"]).is_some() {
             Expiry::Ecr
@@ -140,6 +144,7 @@ impl ShellInterpreter<'_, '_> {
         } else if let Some(at) = subcommand(words, &["acr"], &["login"])
             && options(&words[at..], &["-p", "--password"]).is_empty()
         {
+            // `az acr login` uses an access token unless it is given a password.
             Expiry::Azure
         } else {
             return;
@@ -497,16 +502,21 @@ pub(super) fn runs_docker(words: &[String]) -> bool {
     matches!(ProgramAction::of(program), ProgramAction::Docker | ProgramAction::RunsRemotely)
 }
 
-/// Returns the state of a Docker command that starts with `words`, which can include `sudo`, `ssh` or another wrapper.
+/// Adapts `state` to the variables that Docker gets in a command that starts with `words`, which can include `sudo`,
+/// `ssh` or another wrapper.
 fn behind_wrappers(mut state: ShellState, words: &[String]) -> ShellState {
+    // A wrapper that we don't know may add variables.
     state.may_have_unknown_variables |= !runs_docker(words);
 
+    // `ssh` doesn't pass on the exported variables, so their exact values on the server are not known.
     if ssh_destination(words).is_some() {
         for name in state.given.clone().iter() {
             state.set_literal(name, None);
         }
     }
 
+    // An assignment among the words, as in `ssh host TAG=1 docker …`, exports its variable. The value counts as unknown
+    // unless the state already has it.
     for (name, value) in words.iter().filter_map(|it| it.split_once('=')) {
         if is_shell_identifier(name) && state.known_value(name) != Some(value) {
             state.forget(name);
@@ -541,7 +551,8 @@ pub(super) fn subcommand(words: &[String], first: &[&str], second: &[&str]) -> O
     found.map(|it| it + 2)
 }
 
-/// Returns all values of the option that has one of `names`, in order.
+/// Returns all values of the option that has one of `names`, in order. The value can be the next word, or be attached,
+/// as in `--file=a.yml`, `-f=a.yml` and `-fa.yml`.
 pub(in crate::repository::discovery) fn options(words: &[String], names: &[&str]) -> Vec<String> {
     let mut found = Vec::new();
     let mut rest = words.iter();

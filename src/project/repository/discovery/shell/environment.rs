@@ -184,26 +184,31 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Returns the value of a variable. If the script never sets it, it is recorded as an input and
-    /// a placeholder is returned.
+    /// Returns the value of a variable for an expansion such as `$TAG`. If the script has not set it, the result is a
+    /// placeholder, and the name is added to `inputs`, the variables that the script expects from its caller.
     pub(super) fn read(&mut self, state: &ShellState, name: &str) -> String {
         // `$*` has the same words as `$@`.
         if let Some(value) = state.variables.get(if name == "*" { "@" } else { name }) {
+            // Copying the value counts towards the work limit.
             let fits = self.facts.budget.spend(4 * value.len());
             return if fits { value.to_owned() } else { placeholder::unknown() };
         }
 
+        // Special parameters such as `$1` and `$?` don't come from the environment.
         if name.starts_with(|it: char| it.is_ascii_alphabetic() || it == '_') {
             if !self.inputs.contains(name) {
                 self.inputs.insert(name.to_owned());
             }
-            // GitLab passes all variables from the project's settings to every job.
+            // A GitLab job that reads a variable which nothing sets must get it from the project's settings, unless it
+            // is one of GitLab's own `CI_…`. GitLab passes all of those settings, so there may be more. The second test
+            // is for commands from included files with other names.
             let is_in_job = self.place.path.contains("gitlab")
                 || (self.facts.calls.is_empty() && self.facts.run.starts_with(gitlab::PIPELINE));
             self.has_more |= is_in_job && !name.starts_with("CI_");
         }
 
         match name {
+            // CI systems set these to the directory of the checkout.
             "WORKSPACE" | "CI_PROJECT_DIR" | "GITHUB_WORKSPACE" | "CI_WORKSPACE"
             | "DRONE_WORKSPACE" => path::rooted(""),
             "PWD" => path::rooted(state.folders.first().map_or("", |it| it)),
@@ -351,12 +356,15 @@ impl ShellInterpreter<'_, '_> {
     }
 }
 
-/// Returns the exact value of the word after `NAME=`, as far as the state has its variables.
+/// Returns the exact value of the shell `word` after `NAME=`, with the variables filled in whose exact values `state`
+/// has. The others remain as references. Returns `None` for a word such as `$(date)`, whose value can't be written in
+/// that way.
 fn exact(state: &ShellState, word: &str) -> Option<UnexpandedValue> {
-    /// A function assigns the same words in each call.
+    /// Parsed words are cached, because a shell function assigns the same ones in each call.
     static FORMULAS: Memo<Option<UnexpandedValue>> = Memo::new();
 
-    // A pipeline fills in its expressions before the shell reads the word.
+    // A pipeline fills in `${{ matrix.tag }}` before the shell reads the word. A value that is not one shell word, such
+    // as `a b`, could end the assignment, and so stays unknown.
     let is_of_pipeline = |name: &str| name.starts_with("matrix.") || name.starts_with("inputs.");
     let word = placeholder::resolve(word, |name| {
         let value =
@@ -365,14 +373,15 @@ fn exact(state: &ShellState, word: &str) -> Option<UnexpandedValue> {
     });
 
     let formula = FORMULAS.of(word.as_bytes(), || {
-        // The absolute path of the repository is not known.
+        // `ROOTED` marks the absolute path of the repository, which is not known.
         let is_known = placeholder::is_known(&word) && !word.contains(path::ROOTED);
         if is_known { UnexpandedValue::of_word(&word) } else { None }
     });
     state.evaluate(&formula?)
 }
 
-/// Sets an element of an associative array, which is stored as a variable of its own.
+/// Interprets `name[key]=value` for an associative array. The element is stored as the variable `name[key]`, and the
+/// keys, separated by spaces, as `!name`, from which `${!name[@]}` is expanded.
 fn set_array_element(
     state: &mut ShellState,
     name: &str,
@@ -382,6 +391,7 @@ fn set_array_element(
 ) {
     let list = format!("!{name}");
     let keys = state.variables.get(&list).unwrap_or_default();
+    // This fails for an overlong value, or if the work limit is reached.
     if !budget.allocate(keys.len() + key.len() + value.len()) {
         return;
     }

@@ -389,7 +389,11 @@ impl ShellInterpreter<'_, '_> {
         })
     }
 
-    /// Returns the result of the command substitution `$(script)`.
+    /// Returns the result of the command substitution `$(script)`: its output if that is known, and otherwise a
+    /// placeholder.
+    ///
+    /// If the output comes from a file, as in `$(cat .env)`, the placeholder names that file, and `self.substitutions`
+    /// keeps the details. A later `export` or `for` can then read it.
     fn command_substitution(&mut self, state: &mut ShellState, script: &str) -> String {
         let printed = self.printed(state, script);
         if let Some(text) = printed.text {
@@ -397,11 +401,14 @@ impl ShellInterpreter<'_, '_> {
         }
 
         let word = match printed.sources.first() {
+            // A placeholder can't contain another, so `$STAGE.env` is named `_.env`. A path such as `$1` could be any
+            // file, so it is left to the next arms, which give a plain unknown value for it.
             Some(it) if !placeholder::is_known(&it.path) && is_specific(path::name(&it.path)) => {
                 placeholder::excerpt(
                     &placeholder::display_with_wildcards(&it.path).replace('*', "_"),
                 )
             }
+            // After a filter such as `grep`, the output is only an excerpt, and not the content of the file.
             Some(it) if printed.is_changed => placeholder::excerpt(&it.path),
             Some(it) => placeholder::content(&it.path),
             None => return placeholder::unknown(),
@@ -453,7 +460,10 @@ fn trimmed_placeholder(value: &str, operator: &str) -> String {
     }
 }
 
-/// Cuts what matches a pattern off the start or the end of a value.
+/// Removes what matches a `pattern` from a value: from its end for `${value%pattern}`, which is `at_end`, or from its
+/// start for `${value#pattern}`. `is_longest` means `%%` or `##`.
+///
+/// A `*` is supported only at the end of a suffix, or at the start of a prefix. Otherwise, the value stays as it is.
 fn cut(value: &str, pattern: &str, is_longest: bool, at_end: bool) -> String {
     let Some(star) = pattern.find('*') else {
         let cut = if at_end { value.strip_suffix(pattern) } else { value.strip_prefix(pattern) };
@@ -462,16 +472,18 @@ fn cut(value: &str, pattern: &str, is_longest: bool, at_end: bool) -> String {
 
     let before = &pattern[..star];
     let after = pattern[star + 1..].trim_start_matches('*');
-    let kept = match (at_end, before.is_empty(), after.is_empty()) {
-        // The suffix operators, as in `%.*` and `%%.*`.
-        (true, false, true) if is_longest => value.find(before).map(|it| &value[..it]),
-        (true, false, true) => value.rfind(before).map(|it| &value[..it]),
-        // The prefix operators, as in `#*/` and `##*/`.
-        (false, true, false) if is_longest => {
-            value.rfind(after).map(|it| &value[it + after.len()..])
-        }
-        (false, true, false) => value.find(after).map(|it| &value[it + after.len()..]),
-        _ => None,
+    let is_text_then_star = !before.is_empty() && after.is_empty();
+    let is_star_then_text = before.is_empty() && !after.is_empty();
+    let kept = if at_end && is_text_then_star {
+        // As in `%.*` and `%%.*`.
+        let at = if is_longest { value.find(before) } else { value.rfind(before) };
+        at.map(|it| &value[..it])
+    } else if !at_end && is_star_then_text {
+        // As in `#*/` and `##*/`.
+        let at = if is_longest { value.rfind(after) } else { value.find(after) };
+        at.map(|it| &value[it + after.len()..])
+    } else {
+        None
     };
     kept.unwrap_or(value).to_owned()
 }

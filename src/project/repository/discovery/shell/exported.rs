@@ -157,19 +157,25 @@ impl ExportedEnvironment {
         combined
     }
 
-    /// Returns the environment that supplies each variable of the `files`, or `None` if its uses get different values.
+    /// Returns the environment that supplies each variable of the stack `files`, or `None` if it has no single known
+    /// value.
+    ///
+    /// Each file has its text, and the commands that render it before the deploy, such as `envsubst`. A variable that
+    /// none of them replaces is supplied by `self`, the environment of the deploy.
     fn suppliers<'a>(
         &'a self,
         files: &'a [(Arc<str>, Vec<&RenderCommand>)],
     ) -> BTreeMap<String, Option<&'a Self>> {
-        // The first program that replaces a use of a variable supplies its value.
         let mut sources: BTreeMap<String, Option<&Self>> = BTreeMap::new();
         for (text, renderings) in files {
             for (name, has_operator) in references(text) {
+                // The first program that replaces a use supplies its value. That can differ between uses, because
+                // `envsubst` replaces `${TAG}`, but not one with an operator, such as `${TAG:-1}`.
                 let source = match renderings.iter().find(|it| it.replaces(&name, has_operator)) {
                     Some(rendering) => rendering.source_of(&name),
                     None => Some(self),
                 };
+                // Compare the value with that of the variable's first use. Different suppliers are fine if they agree.
                 let formula = |it: Option<&Self>| it?.formula(&name);
                 let first = sources.entry(name.clone()).or_insert(source);
                 if formula(*first) != formula(source) {

@@ -13,23 +13,29 @@ use crate::repository::discovery::shell::docker::runs_docker;
 use crate::repository::discovery::shell::run::ShellInterpreter;
 
 impl ShellInterpreter<'_, '_> {
-    /// Records a command that starts with `words`, and whose `arguments` have no file, if it is a deploy.
+    /// Records a `stack deploy` whose `arguments` show no stack file, as in `docker stack deploy $OPTIONS shop`.
+    /// `words` are those before the arguments.
+    ///
+    /// Text that only mentions the command looks much the same, so it is recorded only if it evidently runs.
     pub(super) fn record_if_deploy_without_files(
         &mut self,
         words: &[String],
         arguments: &DeployArguments,
     ) {
         let program = words.get(without_wrappers(words).start).map_or("", |it| path::name(it));
+        // `xargs` can add the `-c` options.
         let gets_more_words = words.iter().any(|it| path::name(it) == "xargs");
-        // An unknown program is one such as `$DOCKER`.
+        // This excludes `echo docker stack deploy`, but not an unknown program such as `$DOCKER`.
         let is_run = runs_docker(words) || gets_more_words || !placeholder::is_known(program);
 
         let (known_names, unknown_words): (Vec<&str>, Vec<&str>) =
             arguments.names().iter().partition(|it| placeholder::is_known(it));
-        // Any string of a YAML file is tried as a command, such as the name of a step.
+        // Any string of a YAML file is tried as a command, even a title such as `docker stack deploy shop`. So there,
+        // it counts only if a variable or `xargs` can supply the files.
         let may_be_title = unknown_words.is_empty()
             && !gets_more_words
             && detect_script_format(&self.place.path) == Some(ScriptFormat::Yaml);
+        // The command takes one name, so more words are prose, as in `docker stack deploy has failed`.
         let is_sentence = known_names.len() > 1 || may_be_title;
 
         if is_run && !is_sentence && arguments.value("--help").is_none() {

@@ -91,7 +91,8 @@ impl ShellInterpreter<'_, '_> {
         state.output = output.into();
     }
 
-    /// Returns the text that a filter prints for an input, if both are known.
+    /// Returns the text that a filter such as `sed` or `cut`, with the arguments `words`, prints for an `input`.
+    /// Returns `None` if the input or the effect of the filter is not known.
     fn filtered_text(
         &self,
         program: &str,
@@ -99,6 +100,7 @@ impl ShellInterpreter<'_, '_> {
         input: &ProgramOutput,
     ) -> Option<String> {
         let text = input.text.as_ref()?;
+        // Compiling patterns and filtering the text count towards the work limit, by rough estimates.
         if matches!(program, "sed" | "grep" | "egrep") {
             self.facts.budget.spend(words.iter().map(|it| SEARCH / 2 + 256 * it.len()).sum());
         }
@@ -106,7 +108,8 @@ impl ShellInterpreter<'_, '_> {
             return None;
         }
 
-        // The unknown parts of a text may match a pattern.
+        // An unknown part of the text might match the pattern, so `grep` could wrongly drop its line. `grep -v` is
+        // still simulated, because it keeps the lines that don't match.
         let selects = program.ends_with("grep")
             && !words.iter().any(|it| it.starts_with('-') && it.contains('v'));
         if selects && !placeholder::is_known(text) {
@@ -270,22 +273,28 @@ fn is_in_place_option(word: &str) -> bool {
     word.starts_with("-i") || word.starts_with("--in")
 }
 
-/// Returns the files that a command edits, and the command as it would be written in a pipeline.
+/// Splits the arguments `words` of a command that edits files into those files and the rest of the command, as it would
+/// be written in a pipeline. For `sed -i s/a/b/ stack.yml`, these are `stack.yml` and `sed -e s/a/b/`.
+///
+/// `is_in_place` means that the command has an option such as `-i`.
 fn split_edit<'w>(
     program: &str,
     words: &'w [String],
     is_in_place: bool,
 ) -> (Vec<&'w String>, Vec<String>) {
-    // The last word of an edit in place is a file, even if its name is not known.
+    // Files are recognized by their YAML ending. But the last word of an edit in place is one too if it is `"$FILE"` or
+    // comes from `mktemp`.
     let last = words
         .last()
         .filter(|it| is_in_place && (!placeholder::is_known(it) || path::is_temporary(it)));
     let mut command = vec![program.to_owned()];
     let operands: Vec<_> = match EditorArguments::read(program, words).filter(|_| is_in_place) {
+        // For `sed` and `perl`, it is known which words are options and scripts.
         Some(arguments) => {
             command.extend(arguments.in_pipeline());
             arguments.files.iter().map(|it| &words[*it]).collect()
         }
+        // For others, such as `yq`, only the option for editing in place is dropped.
         None => words.iter().filter(|it| !is_in_place_option(it)).collect(),
     };
 
@@ -305,11 +314,13 @@ fn input_files<'w>(program: &str, words: &'w [String], targets: &[String]) -> Ve
     let is_file = |word: &&String| {
         let is_option = word.starts_with('-');
         let is_text_or_script = || word.contains([' ', '\n']) || word.starts_with("s/");
+        // Each operand of `cat` is a file, even without a dot or a slash.
         let may_be_path = || word.contains(['.', '/']) || program == "cat";
         !is_option && !is_text_or_script() && may_be_path()
     };
     let mut inputs: Vec<&String> = words.iter().filter(is_file).collect();
 
+    // Remove a target only once, because a file can be both read and written, as in `sort a.env -o a.env`.
     for target in targets {
         if let Some(at) = inputs.iter().rposition(|it| *it == target) {
             inputs.remove(at);

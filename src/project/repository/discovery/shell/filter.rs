@@ -283,7 +283,8 @@ impl<'w> EditorArguments<'w> {
         Some(arguments)
     }
 
-    /// Records an option, or a group such as `-pi`. If it takes a script, returns the part that is attached to it.
+    /// Records an option of `sed` or `perl`, or a group such as `-pi`. If it takes a script, as `-e` does, returns the
+    /// part of the script that is attached to it. That is empty if the script is the next word.
     fn add_option(&mut self, word: &'w str) -> Option<&'w str> {
         match word.split_once('=').unwrap_or((word, "")) {
             ("--expression", script) => return Some(script),
@@ -295,6 +296,7 @@ impl<'w> EditorArguments<'w> {
                 let (letters, rest) = word.split_at(word.find(['e', 'i']).unwrap_or(word.len()));
                 self.is_extended |= letters.contains(['E', 'r']);
                 self.is_in_place |= rest.starts_with('i');
+                // `-E` and `-r` were just handled. Perl's `-p` makes it work like `sed`, and its `-0777` is ignored.
                 if letters.contains(|it| !"-Erp07".contains(it)) {
                     self.other_options.push(letters);
                 }

@@ -73,9 +73,10 @@ impl ShellInterpreter<'_, '_> {
         distinct(all.collect())
     }
 
-    /// Whether the path `written` matches a `file` only because it matches every file there, as `./$ENV_FILE` and
-    /// `$SCRIPT_DIR/$1` match the Makefile. A directory of its own, as in `envs/$1`, says more.
+    /// Whether the path `written`, which a script loads variables from, matches a `file` only because it matches every
+    /// file in its directory. For example, `./$ENV_FILE` and `$SCRIPT_DIR/$1` match the Makefile.
     fn is_matched_by_chance(&self, written: &str, state: &ShellState, file: &str) -> bool {
+        // That can only happen if the whole name of the file is a variable.
         let default = match placeholder::parts(written)[..] {
             [StringPart::Variable(_, default)] => default,
             [.., StringPart::Known(folder), StringPart::Variable(_, default)]
@@ -86,9 +87,12 @@ impl ShellInterpreter<'_, '_> {
             _ => return false,
         };
         let folder = path::folder(file);
+        // The root, the script's directory and the working directory have all kinds of files, unlike the one in
+        // `envs/$1`.
         let is_general_folder = folder.is_empty()
             || folder == path::folder(&self.place.path)
             || state.folders.iter().any(|it| it == folder);
+        // A default, as in `${ENV_FILE:-.env}`, does name its file.
         is_general_folder && default.map(path::name) != Some(path::name(file))
     }
 
@@ -106,18 +110,23 @@ impl ShellInterpreter<'_, '_> {
         })
     }
 
-    /// Interprets `source FILE`.
+    /// Interprets `source FILE` or `. FILE`. Returns a state for each file that `path` can mean, and each path through
+    /// it.
     pub(super) fn source(&mut self, state: ShellState, path: &str) -> Vec<ShellState> {
+        // This is the output of a command, as in `source <(grep -v '^#' .env)`.
         if let [StringPart::Stream(number)] = placeholder::parts(path)[..] {
             let output = self.streams.get(number).cloned().unwrap_or_default();
             return self.load(state, &output, LoadedTextUse::Run);
         }
 
         let exports = state.exports_all;
+        // A shell keeps the CR of a Windows line ending in the value.
         let written = LoadedFile { keeps_cr: true, ..LoadedFile::new(path, EnvFileSyntax::Shell) };
         self.with_each_file(state, &written, exports, &|runner, state, found| {
             let text = read_script(runner.repository_files.tree, &found.path).unwrap_or_default();
             let file = LoadedFile { path: found.path.clone(), ..written.clone() };
+            // A name such as `lib.sh` suggests functions instead of settings, unless a variable has selected the file,
+            // as in `config/$STAGE.sh`.
             let is_env_file = !found.values.is_empty() || !is_library(&found.path);
             runner.run_file(state, file, &text, is_env_file)
         })
@@ -205,12 +214,16 @@ impl ShellInterpreter<'_, '_> {
         distinct(states)
     }
 
-    /// Runs the commands of a sourced file. Also returns the offset of the first after which any variable may be set.
+    /// Interprets the `commands` of a sourced file, and returns a state for each path through them.
+    ///
+    /// Also returns the byte offset of the first simple command after which unknown variables may be set, such as
+    /// `eval "$(some-tool)"`.
     fn run_sourced(
         &mut self,
         state: ShellState,
         commands: &[ShellCommand],
     ) -> (Vec<ShellState>, Option<usize>) {
+        // `depth` limits recursion. `inner` keeps the current position at the `source` command of the outer script.
         self.depth += 1;
         self.inner += 1;
 
@@ -419,28 +432,32 @@ impl ShellState {
         self.miss_file(&LoadedFile::new(path, EnvFileSyntax::Dotenv), true, FileNeed::Optional);
     }
 
-    /// Records that the deploy loads a file that the tree lacks. `written` has the path as the script gives it.
+    /// Records that the deploy loads variables from a file that the repository lacks, such as an ignored `.env`.
+    ///
+    /// `written` has the path as the script gives it. `exports_all` means that all variables of the file are exported,
+    /// as after `set -a`. `need` says whether the script requires the file.
     fn miss_file(&mut self, written: &LoadedFile, exports_all: bool, need: FileNeed) {
         let path = self.absent_env_file(&written.path);
+        // A file such as `/etc/profile` is assumed to have no variables for the stack.
         if !exports_all && is_foreign_library(&written.path, path.as_deref()) {
             return;
         }
+        // `others` says that the environment may have variables whose names we don't know.
         self.others |= exports_all;
 
+        // Only a limited number of paths are kept, and only those that name one file without a shell's expansion.
         let has_room = self.loadings.0.len() < MAX_ABSENT_FILES;
-        self.loadings.push(
-            match path.filter(|it| has_room && !it.starts_with('~') && !has_glob(it)) {
-                Some(path) => EnvLoading::Absent {
-                    file: LoadedFile { path, ..written.clone() },
-                    exports_all,
-                    need,
-                },
-                None if exports_all && !placeholder::is_known(&written.path) => {
-                    EnvLoading::UnknownFile
-                }
-                None => EnvLoading::Unknown,
+        let plain_path = path.filter(|it| has_room && !it.starts_with('~') && !has_glob(it));
+        self.loadings.push(match plain_path {
+            Some(path) => EnvLoading::Absent {
+                file: LoadedFile { path, ..written.clone() },
+                exports_all,
+                need,
             },
-        );
+            // As in `set -a; . "$1"`, which evidently loads one env file.
+            None if exports_all && !placeholder::is_known(&written.path) => EnvLoading::UnknownFile,
+            None => EnvLoading::Unknown,
+        });
     }
 
     /// Takes over the env files and their values from an earlier block of a document.
@@ -471,8 +488,10 @@ impl ShellState {
         }
     }
 
-    /// Exports the variables of an env file of the tree that a tool reads. For any `syntax` but [`EnvFileSyntax::Lines`],
-    /// a value on which Compose and a shell disagree is unknown, because such tools differ there too.
+    /// Exports the variables of the repository's env file at `path`, which a tool such as just or Task reads.
+    ///
+    /// With [`EnvFileSyntax::Lines`], each value is taken as it is written. With any other `syntax`, a value on which
+    /// Compose and a shell disagree is unknown, because such tools differ there too.
     pub(in crate::repository::discovery) fn read_env_file(
         &mut self,
         world: &DiscoveryFiles,
@@ -481,9 +500,11 @@ impl ShellState {
         budget: &ScriptBudget,
     ) {
         let text = read_script(world.tree, path).unwrap_or_default();
+        // Parsing counts towards the work limit, by a rough estimate of 8 units for each byte.
         if !budget.spend(8 * text.len()) || text.is_empty() {
             return;
         }
+        // A file that SOPS has encrypted shows only the names, which are exported with unknown values.
         if is_encrypted(&text) {
             return self.doubt_assignments(&text, true);
         }
@@ -495,6 +516,7 @@ impl ShellState {
         } else {
             self.export_agreed_values(path, &text, budget);
         }
+        // Record the file as one whose variables are all exported.
         self.note_file(LoadedFile::new(path, syntax), true);
     }
 
@@ -548,21 +570,25 @@ impl ShellState {
         }
     }
 
-    /// Exports each word of a text, which is `NAME=value` or `NAME`. Nothing in it is expanded.
+    /// Interprets a command such as `export $(cat .env)`. `text` is the output that was read from `file`. Each of its
+    /// words is `NAME=value` or `NAME`, and nothing in it is expanded.
     fn export_words(&mut self, file: LoadedFile, text: &str) {
         for word in text.split_ascii_whitespace() {
             match word.split_once('=') {
+                // `NAME+=value` appends, which is not modeled, so the value becomes unknown.
                 Some((name, _)) if name.ends_with('+') => {
                     self.export_from_file(name.trim_end_matches('+'), &file.path, None);
                 }
                 Some((name, value)) => {
                     self.export_from_file(name, &file.path, Some(&UnexpandedValue::literal(value)));
                 }
+                // A bare name exports the variable if the script has set it.
                 None if self.variables.get(word).is_some() => self.give(word),
                 None => {}
             }
         }
 
+        // With only names, as in `export $(cut -d= -f1 .env)`, no value is loaded from the file.
         if text.contains('=') {
             self.note_file(file, true);
         }
@@ -608,7 +634,11 @@ fn apply_filters(filters: &[Vec<String>], paths: &[&String], text: &str) -> Opti
     filters.iter().try_fold(text.to_owned(), |text, words| apply_filter(words, paths, text))
 }
 
-/// Returns what the filter command `words` prints for a text, or `None` if that is not known.
+/// Returns what the filter command `words` prints for the `text` of an env file, as `grep -v '^#' .env` does in an
+/// `export $(…)`. Returns `None` if that is not known.
+///
+/// `paths` are the files that the pipeline reads. They are dropped from the arguments, because `text` takes their
+/// place.
 fn apply_filter(words: &[String], paths: &[&String], text: String) -> Option<String> {
     let (program, arguments) = words.split_first()?;
     let arguments: Vec<String> =
@@ -619,12 +649,14 @@ fn apply_filter(words: &[String], paths: &[&String], text: String) -> Option<Str
 
     match program.as_str() {
         "xargs" => xargs(&arguments, &text),
+        // These two remove the CRs of line endings, which `text` already lacks.
         "dos2unix" => Some(text),
         "tr" if arguments == ["-d", "\\r"] => Some(text),
+        // `envsubst` is not simulated, but it leaves a text without variables as it is.
         _ if ProgramAction::of(program) == ProgramAction::Renders => {
             (!text.contains('$')).then_some(text)
         }
-        // This is the idiom that prints the lines with an assignment.
+        // The idiom `awk '/=/ {print $1}'` prints the first word of each line that has an assignment.
         "awk" if arguments.concat().replace(' ', "") == "/=/{print$1}" => {
             let lines = text.lines().filter(|it| it.contains('='));
             let words: Vec<_> = lines.filter_map(|it| it.split_whitespace().next()).collect();
@@ -654,8 +686,10 @@ fn is_library(file: &str) -> bool {
         && ([".sh", ".bash", ".ps1"].iter().any(|it| name.contains(it)) || !name.contains('.'))
 }
 
-/// Whether a sourced file that the tree lacks belongs to another program, as `/etc/profile` and `venv/bin/activate` do.
-/// An ignored `secrets.sh` doesn't. `resolved` is the `written` path from the root, if that is known.
+/// Whether a sourced file that the repository lacks belongs to another program, as `/etc/profile` and
+/// `venv/bin/activate` do. Such a file is assumed to have no variables for the stack, unlike an ignored `secrets.sh`.
+///
+/// `written` is the path in the script, and `resolved` is the same path from the root, if that is known.
 fn is_foreign_library(written: &str, resolved: Option<&str>) -> bool {
     const NAMES: [&str; 8] = [
         "activate",
@@ -668,6 +702,7 @@ fn is_foreign_library(written: &str, resolved: Option<&str>) -> bool {
         "profile",
     ];
     let name = path::name(written).trim_start_matches('.');
+    // As in `$TOOLS/lib.sh`. `is_library` also accepts a name without an ending, but `"$1"` may well be an env file.
     let is_script_of_unknown_folder =
         resolved.is_none() && is_library(written) && name.contains('.');
     NAMES.contains(&name) || written.contains("/profile.d/") || is_script_of_unknown_folder

@@ -12,6 +12,8 @@ use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::{ShellFlow, ShellState};
 
 impl ShellInterpreter<'_, '_> {
+    /// Interprets `for name in words; do body; done`, and returns a state for each path through it. Globs among the
+    /// `words` are matched against the files of the repository.
     pub(super) fn run_for_loop(
         &mut self,
         mut state: ShellState,
@@ -26,6 +28,7 @@ impl ShellInterpreter<'_, '_> {
             }
         }
 
+        // A loop over the script's arguments, `for arg in "$@"`, usually parses options, which a user can combine.
         let reads_options =
             matches!(words, [word] if ["$@", "${@}", "$*"].contains(&word.trim_matches('"')));
         if !reads_options {
@@ -75,6 +78,7 @@ impl ShellInterpreter<'_, '_> {
         if let [placeholder::StringPart::Content(path)] = placeholder::parts(word).as_slice()
             && let Some(text) = self.text(state, path)
         {
+            // The word is `$(cat stacks.txt)`. Comment lines are taken to be no part of the list.
             let lines = text.lines().filter(|it| !it.trim_start().starts_with('#'));
             found.extend(lines.flat_map(str::split_whitespace).map(str::to_owned));
             return;
@@ -82,6 +86,7 @@ impl ShellInterpreter<'_, '_> {
 
         if has_glob(word) && placeholder::is_known(word) {
             let found_here = self.glob(state, word);
+            // As in a shell, a glob without a match stands for itself.
             if !found_here.is_empty() {
                 found.extend(found_here);
                 return;
@@ -131,8 +136,8 @@ impl ShellInterpreter<'_, '_> {
         self.facts.budget.spend(8 * text.len()).then_some(text)
     }
 
-    /// Interprets a `while` loop. `while read name` runs once per line of its input, and other
-    /// loops run once.
+    /// Interprets `while head; do body; done`, and returns a state for each path through it. `while read name` runs
+    /// once per line of its input, and other loops run once.
     pub(super) fn run_while_loop(
         &mut self,
         state: ShellState,
@@ -142,17 +147,20 @@ impl ShellInterpreter<'_, '_> {
         let Some(name) = head.iter().find_map(variable_of_read) else {
             let states = self.run_commands(vec![state.clone()], head);
             let after = after_iteration(self.run_commands(states, body));
+            // The loop may parse options, as `while getopts …` does, and a user can combine those.
             return self.after_option_loop(&state, after);
         };
 
         let values = match self.input_list(&state) {
             Some(text) => {
+                // Empty lines and comments are taken to be no part of the list.
                 let lines = text.lines().map(str::trim);
                 lines
                     .filter(|it| !it.is_empty() && !it.starts_with('#'))
                     .map(str::to_owned)
                     .collect()
             }
+            // If the input is not known, one iteration with an unknown value stands for all.
             None => vec![placeholder::variable(name, None)],
         };
         self.run_iterations(state, name, &values, body)

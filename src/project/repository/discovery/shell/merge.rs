@@ -25,22 +25,25 @@ const MAX_PER_CHOICE: usize = 4;
 /// How far apart two paths can be in the list to be joined. The latest condition has made its paths neighbors.
 const MAX_DISTANCE: usize = 4;
 
-/// Merges equivalent states, and then similar ones until they are within the limit.
+/// Keeps the number of `states`, each of which is one path through a script, within a limit. Equivalent ones are
+/// merged. If too many remain, similar ones are joined, and as a last resort, some are dropped.
 pub(super) fn distinct(states: Vec<ShellState>) -> Vec<ShellState> {
     let mut states = merged(states, ShellState::is_equivalent);
     if states.len() <= MAX_STATES {
         return states;
     }
 
+    // A *choice* is what a path has taken from a long list, such as one file for `customers/$1.env`. Paths with
+    // different choices are different deploys, so each choice raises the limits, up to the limit on env files.
     let choices: FxHashSet<_> = states.iter().map(|it| &it.choices).collect();
-    let choices = choices.len().min(Limit::EnvFiles.most());
-    let usual = MAX_STATES.max(USUAL_PER_CHOICE * choices);
-    while states.len() > usual && join_most_similar(&mut states) {
+    let choice_count = choices.len().min(Limit::EnvFiles.most());
+    let join_above = MAX_STATES.max(USUAL_PER_CHOICE * choice_count);
+    while states.len() > join_above && join_most_similar(&mut states) {
         states = merged(states, ShellState::is_equivalent);
     }
 
-    let most = MAX_STATES.max(MAX_PER_CHOICE * choices);
-    if states.len() > most { first_of_each_choice(states, most) } else { states }
+    let drop_above = MAX_STATES.max(MAX_PER_CHOICE * choice_count);
+    if states.len() > drop_above { first_of_each_choice(states, drop_above) } else { states }
 }
 
 /// Like [`distinct`], for the `states` after a `case`. If it is a table that gives a variable many values, such as the
@@ -58,11 +61,15 @@ pub(super) fn distinct_arms(mut states: Vec<ShellState>) -> Vec<ShellState> {
     distinct(states)
 }
 
-/// Returns the variable with the most values in these `states`, if joining would soon lose some. Options don't count,
-/// because a script that parses them combines all.
+/// Returns the variable to which a long `case` gives a different value in each arm, as in
+/// `a) STACK=shop;; b) STACK=blog;; …`. Such a `case` is called a *table*. `states` are the paths after it.
+///
+/// The caller keeps these paths apart, since joining them would make the variable unknown.
 fn variable_of_table(states: &[ShellState]) -> Option<String> {
+    /// With this many paths, one more condition exceeds the limit, above which paths are joined.
     const SHORTEST_TABLE: usize = MAX_STATES / 2 + 1;
 
+    // An arm that exits, as for a usage message, leads to no further deploy.
     let running: Vec<_> = states.iter().filter(|it| it.flow != ShellFlow::Ended).collect();
     if running.len() < SHORTEST_TABLE {
         return None;
@@ -72,6 +79,7 @@ fn variable_of_table(states: &[ShellState]) -> Option<String> {
     for pair in running.windows(2) {
         for name in differing_variables(pair[0], pair[1]) {
             let own = pair.iter().filter_map(|it| it.variables.get(name));
+            // Values such as `--prune` don't count, because a script that parses options combines them.
             let known = own.filter(|it| placeholder::is_known(it) && !it.starts_with('-'));
             values.entry(name).or_default().extend(known);
         }
@@ -80,7 +88,10 @@ fn variable_of_table(states: &[ShellState]) -> Option<String> {
     (all.len() >= SHORTEST_TABLE).then(|| name.to_owned())
 }
 
-/// Drops all but `most` states. The choices take turns in keeping one, and running paths come first.
+/// Drops all but `most` of the `states`, each of which is one path through a script.
+///
+/// Paths with different `choices`, such as different files for `customers/$1.env`, are different deploys. So the first
+/// path of each choice is kept before the second of any. Paths that have exited are dropped first.
 fn first_of_each_choice(states: Vec<ShellState>, most: usize) -> Vec<ShellState> {
     let mut counts = FxHashMap::default();
     let with_rank = |state: ShellState| {
@@ -105,6 +116,7 @@ fn first_of_each_choice(states: Vec<ShellState>, most: usize) -> Vec<ShellState>
         for other in dropped.get(&choice).into_iter().flatten() {
             state.intersect(other);
         }
+        // With this mark, a later deploy reports that the script was not fully followed.
         state.stands_for_dropped_paths |= drops_running_path;
     }
     kept
@@ -131,8 +143,10 @@ pub(super) fn merged(
     kept
 }
 
-/// Joins the pairs of states for which that loses the least. Returns `false` if no pair can be joined.
+/// Reduces the number of `states`, each of which is one path through a script. It joins the pairs that lose the fewest
+/// known values, since a variable in which two states differ becomes unknown. Returns `false` if no pair can be joined.
 fn join_most_similar(states: &mut Vec<ShellState>) -> bool {
+    // Only states that are near each other are compared. The latest condition has made its paths neighbors.
     let mut pairs = Vec::new();
     for distance in 1..=MAX_DISTANCE {
         for (first, second) in (distance..states.len()).enumerate() {
@@ -144,10 +158,12 @@ fn join_most_similar(states: &mut Vec<ShellState>) -> bool {
     let mut is_joined = vec![false; states.len()];
     let mut slots: Vec<_> = states.drain(..).map(Some).collect();
     for (loss, first, second) in pairs {
-        if loss == least
-            && !is_joined[first]
-            && !is_joined[second]
-            && let Some(other) = slots[second].take()
+        // Joining changes a state, so the losses of its other pairs are out of date.
+        let is_outdated = is_joined[first] || is_joined[second];
+        if loss != least || is_outdated {
+            continue;
+        }
+        if let Some(other) = slots[second].take()
             && let Some(state) = &mut slots[first]
         {
             join(state, &other);
@@ -159,13 +175,16 @@ fn join_most_similar(states: &mut Vec<ShellState>) -> bool {
     true
 }
 
-/// Rates what joining two states would lose. Returns `None` if they lead to different deploys.
+/// Counts the useful values that would become unknown if two paths through a script were joined into one. Returns
+/// `None` if they must stay apart, because they lead to different deploys.
 fn loss(one: &ShellState, other: &ShellState) -> Option<usize> {
     const SWITCHES: [&str; 7] = ["", "0", "1", "yes", "no", "true", "false"];
 
+    // They must agree in everything but their variables, such as in their directory and their env files.
     if !one.has_surroundings_of(other) {
         return None;
     }
+    // Both have exited, so no command reads their variables.
     if one.flow == ShellFlow::Ended {
         return Some(0);
     }
@@ -173,10 +192,11 @@ fn loss(one: &ShellState, other: &ShellState) -> Option<usize> {
     let mut loss = 0;
     for name in differing_variables(one, other) {
         for value in [one, other].map(|it| it.variables.get(name).unwrap_or_default()) {
+            // This variable selects a stack file.
             if value.contains(".yml") || value.contains(".yaml") {
                 return None;
             }
-            // Another word, such as `staging`, can become a part of a path.
+            // A word such as `staging` can become a part of a path, whereas a switch such as `true` is no loss.
             loss += usize::from(placeholder::is_known(value) && !SWITCHES.contains(&value));
         }
     }

@@ -20,8 +20,9 @@ const REMOVE: &[&str] = &["rm", "remove"];
 const LOCAL_KINDS: [&str; 4] = ["bridge", "ipvlan", "local", "macvlan"];
 
 impl ShellInterpreter<'_, '_> {
-    /// Records what the command `words` does to the networks, secrets and configs of a swarm.
+    /// Records what the Docker command `words` does to the networks, volumes, secrets and configs of a swarm.
     pub(super) fn record_objects(&mut self, state: &ShellState, words: &[String]) {
+        // Returns the state for the swarm that options such as `-H` select. `at` is the index of the first argument.
         let aimed = |at: usize| DockerCall::read(state, &words[..at]).aimed();
         self.facts.builds.change_volumes(&self.facts.run, words);
 
@@ -43,6 +44,8 @@ impl ShellInterpreter<'_, '_> {
                 ObjectAction::RemoveNetworks(name_patterns(&words[at..])),
             );
         } else if let Some(at) = subcommand(words, &["service"], REMOVE) {
+            // Docker refuses to remove a secret or a config that is in use. This command and the next *release* those
+            // of a service.
             self.record_action(&aimed(at), ObjectAction::Release(name_patterns(&words[at..])));
         } else if let Some(at) = subcommand(words, &["service"], &["update"])
             && !options(&words[at..], &["--config-rm", "--secret-rm"]).is_empty()
@@ -64,14 +67,18 @@ impl ShellInterpreter<'_, '_> {
         self.record_action(&state, ObjectAction::Release(services));
     }
 
-    /// Interprets the `arguments` of `docker secret create` or `docker config create`.
+    /// Records the secret or the config that `docker secret create` or `docker config create` makes from these
+    /// `arguments`.
     fn record_creation(&mut self, state: &ShellState, object: Object, arguments: &[String]) {
         let with_value = ["-d", "--driver", "-l", "--label", "--template-driver"];
         let operands = positionals(arguments, &with_value);
         let Some(name) = operands.first() else { return };
+        // The first record is for all stacks of the repository, and the second for the later deploys in this file.
         self.facts.builds.create(object.word(), name);
         self.facts.create(state, object, name);
 
+        // After `docker secret rm`, the script replaces the object, so record the files from which it gets its content:
+        // the second operand, or those that are piped to `-`.
         if self.facts.builds.has_removed(name) {
             let piped = state.input.sources.iter().map(|it| &it.path);
             let paths = operands.get(1).copied().into_iter().chain(piped);
@@ -94,7 +101,8 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Interprets the `arguments` of `docker network create`.
+    /// Records the network that `docker network create` makes from these `arguments`, so that rules can compare it with
+    /// the external networks of a stack.
     fn record_network(&mut self, state: &ShellState, arguments: &[String]) {
         const WITH_VALUE: [&str; 9] = [
             "-d",
@@ -110,26 +118,31 @@ impl ShellInterpreter<'_, '_> {
 
         let operands = positionals(arguments, &WITH_VALUE);
         let Some(&name) = operands.last() else { return };
+        // A further operand can be a variable with any options, as in `docker network create $OPTIONS proxy`.
+        let is_name_only_operand = operands.len() == 1;
         let kinds = options(arguments, &["-d", "--driver", "--scope"]);
         let is_overlay = kinds.iter().any(|it| it == "overlay");
         let spans_swarm = is_overlay || kinds.iter().any(|it| it == "swarm");
         if spans_swarm {
+            // Services can use it. These records are for all stacks, and for the later deploys in this file.
             self.facts.builds.create(Object::Network.word(), name);
             self.facts.create(state, Object::Network, name);
         }
 
-        let Some(name) = placeholder::settled(name).filter(|_| !self.facts.is_example) else {
+        // The rest records the settings of the network. Those in documentation are only examples.
+        if self.facts.is_example {
             return;
-        };
+        }
+        let Some(name) = placeholder::settled(name) else { return };
         let subnets = options(arguments, &["--subnet"]);
         if spans_swarm {
             self.facts.builds.size_network(&name, &subnets);
         }
 
+        // There is no location once the work limit is reached.
         let Some(location) = self.command_location() else { return };
         if is_overlay {
-            // A further operand can be a variable with any options.
-            let mtu = network_mtu(arguments).filter(|_| operands.len() == 1);
+            let mtu = network_mtu(arguments).filter(|_| is_name_only_operand);
             let network = name.to_string();
             self.facts.builds.set_network_mtu(ScriptedMtu {
                 network,
@@ -142,10 +155,10 @@ impl ShellInterpreter<'_, '_> {
         let network = ScriptedNetwork {
             name: name.into_owned(),
             location,
-            // A further operand can be a variable with any options.
-            is_local: operands.len() == 1
+            is_local: is_name_only_operand
                 && kinds.iter().all(|it| LOCAL_KINDS.contains(&it.as_str())),
             subnets: subnets.flat_map(|it| it.split(',')).map(str::to_owned).collect(),
+            // If the script goes on after a failure, the network may already exist with other settings.
             is_certain: self.must_succeed(),
             has_stack_label: options(arguments, &["--label"])
                 .iter()
@@ -154,8 +167,10 @@ impl ShellInterpreter<'_, '_> {
         self.record_action(state, ObjectAction::CreateNetwork(network));
     }
 
-    /// Interprets the `arguments` of `docker volume create`. The `local` driver mounts NFS and SMB on one node only.
+    /// Records the `docker volume create` with these `arguments` if it mounts an NFS or SMB share with the `local`
+    /// driver. Such a volume exists only on the node that runs the command, although its files seem to be shared.
     fn record_volume(&mut self, state: &ShellState, arguments: &[String]) {
+        // Without the option, the driver is `local` too.
         let is_local = options(arguments, &["-d", "--driver"]).iter().all(|it| it == "local");
         let is_remote_type =
             |option: &String| option.strip_prefix("type=").and_then(network_file_system).is_some();
@@ -195,9 +210,11 @@ impl ShellInterpreter<'_, '_> {
             && !self.place.command_at(self.at).replace(">&", "").contains(['|', '&'])
     }
 
-    /// Records an action in the swarm that `state` selects. The commands of a document are only examples.
+    /// Records an `action`, such as the removal of a secret, with what decides whether it precedes a deploy: the swarm
+    /// that `state` selects, and its place in the current run of a script or a CI job.
     fn record_action(&mut self, state: &ShellState, action: ObjectAction) {
         let facts = &mut *self.facts;
+        // The commands of a document are only examples.
         if facts.is_example {
             return;
         }
@@ -207,6 +224,7 @@ impl ShellInterpreter<'_, '_> {
             action,
             target: state.run_state.target(),
             run: facts.run.clone(),
+            // This is the number of deploys that the run has made so far.
             position: last_deploy.map_or(0, |it| it.position + 1),
             branches: state.run_state.branches.clone(),
         });

@@ -29,18 +29,20 @@ impl OptionLoops {
     pub(in crate::repository::discovery) const CONDITION: &str = "options";
 }
 
-/// Adds to the `facts` about the script at `place` the deploys that only a combination of its options reaches. `state`
-/// is the one in which the script starts.
+/// Adds to `facts` the deploys that the script at `place` reaches only with several options at once, as in
+/// `./start.sh -e swarm -s bucket`. `state` is the one in which the script starts.
+///
+/// The first interpretation has given each option a path of its own. This one follows the script again, and takes each
+/// variable that an option can set for unknown.
 pub(in crate::repository::discovery) fn run_with_all_options(
     world: &DiscoveryFiles,
     place: &ScriptSource,
     mut state: ShellState,
     facts: &mut ScriptFacts,
 ) {
-    if facts.option_loops != OptionLoops::Combinable
-        || facts.is_auxiliary
-        || facts.budget.is_exceeded()
-    {
+    let has_several_options = facts.option_loops == OptionLoops::Combinable;
+    // An auxiliary script names no deploy, and one that has exceeded the work limit would probably do so again.
+    if !has_several_options || facts.is_auxiliary || facts.budget.is_exceeded() {
         return;
     }
 
@@ -49,8 +51,10 @@ pub(in crate::repository::discovery) fn run_with_all_options(
     combined.begin_run(facts.run.clone());
     combined.conditions = facts.conditions;
     combined.option_loops = OptionLoops::Combined;
+    // The two interpretations count as branches of a condition, so that their deploys exclude each other.
     state.run_state.take(OptionLoops::CONDITION, true);
 
+    // Lend it the cache of parsed scripts.
     std::mem::swap(&mut combined.parsed, &mut facts.parsed);
     ShellInterpreter::new(world, place, &mut combined).script(state, &place.text);
     std::mem::swap(&mut combined.parsed, &mut facts.parsed);
@@ -62,8 +66,11 @@ pub(in crate::repository::discovery) fn run_with_all_options(
 }
 
 impl ShellInterpreter<'_, '_> {
-    /// Returns the states that follow a loop which might read options. It started in `before`, and one iteration has
-    /// led to `after`.
+    /// Returns the states that follow a loop which might parse options, such as `while getopts …`. It started in
+    /// `before`, and one iteration has led to `after`, which has a state for each option.
+    ///
+    /// A script with such a loop is interpreted twice. The first time, the states stay as they are. The second time,
+    /// they are joined into one that stands for all combinations of options.
     pub(super) fn after_option_loop(
         &mut self,
         before: &ShellState,
@@ -71,10 +78,12 @@ impl ShellInterpreter<'_, '_> {
     ) -> Vec<ShellState> {
         let continuing = || after.iter().filter(|it| it.flow == ShellFlow::On);
         let setting = continuing().filter(|it| it.variables != before.variables);
+        // There is nothing to combine unless at least two paths set variables.
         if setting.count() < 2 {
             return after;
         }
         if self.facts.option_loops != OptionLoops::Combined {
+            // This is the first interpretation, so ask for the second.
             self.facts.option_loops = OptionLoops::Combinable;
             return after;
         }
