@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 
 use swarm_plan_core::plan::Plan;
 use swarm_plan_core::source::{Sources, Span};
-use swarm_plan_core::stack::{Problem, Stack};
+use swarm_plan_core::stack::{Stack, StackProblem};
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_lint::rules::framework::assumption;
 use swarm_plan_lint::rules::framework::collected::CollectedFindings;
@@ -23,7 +23,7 @@ pub use crate::output::unified_diff::write_diff;
 pub use swarm_plan_lint::analysis::fix::{Applied, Fixed, fix};
 pub use swarm_plan_lint::analysis::library::{Subject, analyze_all, analyze_among};
 pub use swarm_plan_lint::analysis::settings::{Settings, parse as parse_settings};
-pub use swarm_plan_lint::rules::framework::diagnostic::{Edit, Effect, Fix, Label, Safety};
+pub use swarm_plan_lint::rules::framework::diagnostic::{Edit, Fix, FixEffect, Label, Safety};
 pub use swarm_plan_lint::rules::framework::edit::Patch;
 pub use swarm_plan_lint::rules::framework::found::MOST;
 pub use swarm_plan_lint::rules::framework::rule::{Absence, Group, Preset, Rule};
@@ -33,7 +33,7 @@ pub use swarm_plan_project::repository::discovery::{Project, Tree, find as find_
 pub use swarm_plan_project::repository::disk::walk::files as walk_files;
 
 /// Runs the rules on one `problem` of the loader, and returns their findings.
-pub fn findings_of_problem(problem: &Problem, sources: &Sources) -> Vec<Finding> {
+pub fn findings_of_problem(problem: &StackProblem, sources: &Sources) -> Vec<Finding> {
     let mut stack = Stack::default();
     stack.problems.push(problem.clone());
 

@@ -1,6 +1,6 @@
 //! Simulates the maintenance of all nodes, for `plan --maintenance`.
 
-use swarm_plan_core::plan::{DisplacedTask, Service};
+use swarm_plan_core::plan::{DisplacedTask, PlannedService};
 use swarm_plan_lint::rules::advice::SuggestedAction;
 use swarm_plan_project::remote::engine::Session;
 
@@ -42,6 +42,6 @@ pub(super) fn simulate<'a>(
     Ok(SwarmMaintenance::new(planned, &maintenance, ManagerFacts { leader, has_autolock }))
 }
 
-fn can_spread(service: &Service, moves: &[DisplacedTask]) -> bool {
+fn can_spread(service: &PlannedService, moves: &[DisplacedTask]) -> bool {
     SuggestedAction::Spread(service, moves).if_harmless(()).is_some()
 }

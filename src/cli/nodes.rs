@@ -22,7 +22,7 @@ use clap::{Args, Subcommand};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use swarm_plan_lint::analysis::settings::Levels;
-use swarm_plan_lint::analysis::verdict::{Entry, Policy};
+use swarm_plan_lint::analysis::verdict::{Entry, ExitPolicy};
 use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 use swarm_plan_lint::masking::mask::stream;
 use swarm_plan_lint::rules;
@@ -161,7 +161,7 @@ fn check(
         all.push(inventory);
     }
 
-    let verdict = verdict::of_command(&entries(&all), Policy::of_check(fail_on));
+    let verdict = verdict::of_command(&entries(&all), ExitPolicy::of_check(fail_on));
     let format = args.format;
     // `--quiet` omits a passing report, but a program that reads a format such as JSON still needs its document.
     if !global.quiet || verdict.fails() || format.is_document() {
@@ -246,7 +246,7 @@ fn report<'a>(
     let stacks = inventories.iter().map(CheckedInventory::reported).collect();
     CheckReport::new(
         stacks,
-        verdict::decide(&entries(inventories), Policy::of_check(fail_on)),
+        verdict::decide(&entries(inventories), ExitPolicy::of_check(fail_on)),
         options,
     )
 }

@@ -124,7 +124,7 @@ pub(super) fn describe(
 }
 
 /// Masks the unreadable lines of env files, which may hold a secret whatever they look like.
-fn mask_env_lines(mut message: String, problems: &[stack::Problem]) -> String {
+fn mask_env_lines(mut message: String, problems: &[stack::StackProblem]) -> String {
     for problem in problems {
         if let stack::StackProblemDetails::EnvFileLine { reason, .. } = &problem.fact
             && let Some(line) = reason.repeated()

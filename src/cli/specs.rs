@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use clap::Args;
 use serde::Serialize;
 use swarm_plan_core::stack::environment::DeployTimeVariables;
-use swarm_plan_core::stack::{Stack, Step};
+use swarm_plan_core::stack::{RefusingStep, Stack};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::swarm::spec::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 use swarm_plan_core::value::namespace::Namespace;
@@ -64,7 +64,7 @@ pub(super) fn run(
     let PreparedDeploy { stack, specs, verdict, .. } = prepare(&mut sources, context);
 
     // The specs show what the client sends, whether or not the manager accepts it.
-    if let Some(verdict) = verdict.filter(|it| it.step < Step::Manager) {
+    if let Some(verdict) = verdict.filter(|it| it.step < RefusingStep::Manager) {
         refusal::report(&inputs, RejectedFiles { sources, stack, verdict }, &args.stack);
         return Ok(Outcome::Findings);
     }

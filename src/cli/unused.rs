@@ -8,7 +8,7 @@ use std::time::Duration;
 use clap::Args;
 use serde_json::Value;
 use swarm_plan_core::source::Files;
-use swarm_plan_core::stack::{Object, Step, verdict};
+use swarm_plan_core::stack::{Object, RefusingStep, verdict};
 use swarm_plan_core::unused::{
     BranchAdditions, Declared, MAX_BRANCH_AGE, ObjectUsers, RESTORE_LOCK_SUFFIX, SpareReason,
     Swarm, Unused, removable,
@@ -199,7 +199,8 @@ fn declared_objects(global: &GlobalArgs) -> Result<RepositoryObjects, Error> {
         let stack = inputs.load();
         declared.add(&inputs.name, &stack, &inputs.sources, &inputs.environment);
 
-        let fails_to_load = verdict(&stack.problems).is_some_and(|it| it.step <= Step::Read);
+        let fails_to_load =
+            verdict(&stack.problems).is_some_and(|it| it.step <= RefusingStep::Read);
         if fails_to_load {
             for (_, source) in inputs.sources.all() {
                 declared.add_text(source.text.clone());

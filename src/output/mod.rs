@@ -59,7 +59,7 @@ pub(crate) use diagnosis::{TaskLog, WatchDetails, abbreviated, has_log};
 pub(crate) use diff::View;
 pub(crate) use diff::{
     CommitVerdict, ComparedChange, ComparedStack, DeployLikelihood, EffectsIfAccepted, JsonShape,
-    LastCommits, Problem, ReportOptions, StackState, SwarmTrouble, UndeclaredObjects,
+    LastCommits, ReportOptions, ShownProblem, StackState, SwarmTrouble, UndeclaredObjects,
 };
 pub(crate) use diff::{DeployVerdict, FindingKey, GateReport, JudgedCommit, SAVED_AS_HASH, key_of};
 pub(crate) use fingerprint::Prints;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use swarm_plan_core::cluster::Cluster;
-use swarm_plan_core::cluster::firewall::{Allow, Firewall, Peer, Policy, Ports};
+use swarm_plan_core::cluster::firewall::{Allow, Firewall, FirewallAction, Peer, Ports};
 use swarm_plan_core::ports::{Matrix, Row};
 use swarm_plan_core::value::constraint::Address;
 
@@ -85,7 +85,7 @@ fn limit(port: &Ports, firewalls: &[&Firewall], cluster: &Cluster) -> Option<Cli
     let opens = |rule: &&Allow| rule.ports.iter().any(|it| it.covers(port));
     let rules: Vec<&Allow> = firewalls.iter().flat_map(|it| &it.allow).filter(opens).collect();
     // A firewall that allows traffic by default restricts nobody.
-    if firewalls.iter().any(|it| it.default.value == Policy::Allow) {
+    if firewalls.iter().any(|it| it.default.value == FirewallAction::Allow) {
         return None;
     }
 

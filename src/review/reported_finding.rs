@@ -2,7 +2,7 @@
 
 use std::ops::Deref;
 
-use swarm_plan_core::plan::{Cause, Plan, Problem};
+use swarm_plan_core::plan::{Cause, Plan, PlanProblem};
 use swarm_plan_lint::analysis::verdict::{Entry, ProblemAssessment};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::duplicates::CopyKeys;
@@ -101,7 +101,7 @@ impl ReportedFinding {
 
     /// Whether a plan reports the same problem, at least as severely.
     pub(crate) fn is_in_plan(&self, plan: &Plan) -> bool {
-        let is_enough = |it: &Problem| match self.stage.stops {
+        let is_enough = |it: &PlanProblem| match self.stage.stops {
             // Pending tasks don't explain why the deploy command fails.
             FailureScope::Deploy => matches!(it.cause, Cause::NoQuorum | Cause::Refused),
             FailureScope::Tasks | FailureScope::Nothing => {

@@ -1,7 +1,7 @@
 //! How a service gets through its restart. The rows of `diff` and the lenses of the editor both take it from here.
 
 use swarm_plan_core::plan::diff::{self, Object, Outcome, Reach, Stage};
-use swarm_plan_core::plan::{OneShot, Plan, Service, Update};
+use swarm_plan_core::plan::{OneShot, Plan, PlannedService, Update};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::scheduler::TaskDisposition;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
@@ -185,7 +185,7 @@ impl ReviewedComparison<'_> {
         }
     }
 
-    pub(crate) fn planned(&self, change: &diff::Change) -> Option<&Service<'_>> {
+    pub(crate) fn planned(&self, change: &diff::Change) -> Option<&PlannedService<'_>> {
         let plan = self.plan?;
         plan.services.get(plan.place_of(&self.spec(change)?.name)?)
     }
@@ -199,7 +199,7 @@ fn is_update(change: &diff::Change) -> bool {
 }
 
 /// Whether a service exists, but only the deploy gets any of its tasks placed.
-fn had_no_node(service: &Service) -> bool {
+fn had_no_node(service: &PlannedService) -> bool {
     let replaces_none = service.change.as_ref().is_some_and(|it| it.replaced == 0);
     let has_old_task = service.tasks.iter().any(|it| {
         matches!(

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use swarm_plan_core::plan::failure_effect::FailureModel;
-use swarm_plan_core::plan::{OneShot, Plan, Service};
+use swarm_plan_core::plan::{OneShot, Plan, PlannedService};
 use swarm_plan_core::stack::Object;
 use swarm_plan_core::swarm::unknown::ServiceUnknowns;
 use swarm_plan_lint::analysis::gaps::{GapKind, Gaps};
@@ -248,7 +248,7 @@ impl<'a> SwarmPlan<'a> {
     /// that the simulation has assumed for `node.hostname == ${DB_NODE}` can be any.
     pub(crate) fn constraints_in_place_of_nodes(
         &self,
-        service: &Service,
+        service: &PlannedService,
     ) -> Option<&'a ServiceUnknowns> {
         self.unknown_placement.get(service.name).filter(|it| it.names_one_node())
     }
@@ -265,7 +265,7 @@ impl<'a> SwarmPlan<'a> {
     }
 
     /// Returns the name of a service in a sentence. It needs the name of its stack only if there are several.
-    pub(crate) fn name_of(&self, service: &Service<'a>) -> &'a str {
+    pub(crate) fn name_of(&self, service: &PlannedService<'a>) -> &'a str {
         let key = service.short_name();
         // `grafana_grafana` says no more than `grafana`.
         let repeats_stack =

@@ -3,14 +3,14 @@
 use indexmap::IndexSet;
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::analysis::verdict::{
-    Blame, DeployFailure, Effect, Entry, FailureReason, Objection, Policy, Verdict,
+    Blame, DeployFailure, Entry, ExitPolicy, FailureReason, Objection, ProblemEffect, Verdict,
 };
 
 /// Decides the verdict of a command: the status that it prints, and its reason to fail, if any. `entries` are the
 /// problems that it has found, and `policy` says which of them count.
 ///
 /// The status is [`DeployStatus::Fails`] exactly if the command fails because of a problem.
-pub(crate) fn decide(entries: &[Entry], policy: Policy) -> Verdict {
+pub(crate) fn decide(entries: &[Entry], policy: ExitPolicy) -> Verdict {
     // A failing deploy need not fail the command. For example, `diff --new` passes if the stack already failed before.
     let (failing, passing): (Vec<_>, Vec<_>) = entries
         .iter()
@@ -34,7 +34,7 @@ pub(crate) fn decide(entries: &[Entry], policy: Policy) -> Verdict {
 }
 
 /// Like [`decide`], for the verdict of a whole command. The debug log shows how it was reached.
-pub(crate) fn of_command(entries: &[Entry], policy: Policy) -> Verdict {
+pub(crate) fn of_command(entries: &[Entry], policy: ExitPolicy) -> Verdict {
     let verdict = decide(entries, policy);
     for Entry { stack, rule, weight } in entries.iter().filter(|it| it.weight.is_notable()) {
         log::debug!(
@@ -66,7 +66,11 @@ fn explanation(verdict: &Verdict) -> String {
 }
 
 /// Returns the reason that matters most to the author of a change. `failing` has the deploys that fail the command.
-fn reason_to_fail(entries: &[Entry], failing: &[&Entry], policy: Policy) -> Option<FailureReason> {
+fn reason_to_fail(
+    entries: &[Entry],
+    failing: &[&Entry],
+    policy: ExitPolicy,
+) -> Option<FailureReason> {
     let deploy = worst_failure(failing);
     let is_reached = entries.iter().any(|it| policy.reaches_threshold(it.weight));
     let threshold = if is_reached { policy.fail_on } else { None };
@@ -99,7 +103,7 @@ fn worst_failure(entries: &[&Entry]) -> Option<DeployFailure> {
         entries.iter().any(|it| it.stack == *stack && it.weight.effect() == effect)
     };
     // If the stacks fail in different ways, don't claim that Docker rejects them all.
-    let effect = if stacks.iter().all(has_effect) { effect } else { Effect::Breaks };
+    let effect = if stacks.iter().all(has_effect) { effect } else { ProblemEffect::Breaks };
     Some(DeployFailure { effect, blame, stacks: stacks.into_iter().collect() })
 }
 
@@ -107,12 +111,12 @@ fn worst_failure(entries: &[&Entry]) -> Option<DeployFailure> {
 mod tests {
     use swarm_plan_lint::analysis::outcome::DeployStatus;
     use swarm_plan_lint::analysis::verdict::{
-        Blame, Effect, Entry, FailingDeploys, FailureReason, Objection, Policy, ProblemAssessment,
-        Verdict,
+        Blame, Entry, ExitPolicy, FailingDeploys, FailureReason, Objection, ProblemAssessment,
+        ProblemEffect, Verdict,
     };
     use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-    fn verdict(effect: Effect, blame: Blame, policy: Policy) -> Verdict {
+    fn verdict(effect: ProblemEffect, blame: Blame, policy: ExitPolicy) -> Verdict {
         let weight = ProblemAssessment::without_finding(effect, blame);
         super::decide(&[Entry { stack: "shop".to_owned(), rule: None, weight }], policy)
     }
@@ -120,7 +124,8 @@ mod tests {
     #[test]
     fn a_failing_deploy_counts_according_to_the_policy() {
         let status = |blame, deploys| {
-            verdict(Effect::Breaks, blame, Policy { deploys, ..Policy::DEPLOY }).status()
+            verdict(ProblemEffect::Breaks, blame, ExitPolicy { deploys, ..ExitPolicy::DEPLOY })
+                .status()
         };
         assert_eq!(status(Blame::Past, FailingDeploys::Known), DeployStatus::Fails);
         assert_eq!(status(Blame::Past, FailingDeploys::New), DeployStatus::Risk);
@@ -131,15 +136,15 @@ mod tests {
 
     #[test]
     fn only_findings_of_the_change_reach_the_threshold() {
-        let policy = Policy::of_check(Severity::Warning);
+        let policy = ExitPolicy::of_check(Severity::Warning);
         let reason = FailureReason::Threshold(Severity::Warning);
-        assert_eq!(verdict(Effect::Risk, Blame::Change, policy).reason(), Some(&reason));
-        assert!(!verdict(Effect::Risk, Blame::Deploy, policy).fails());
+        assert_eq!(verdict(ProblemEffect::Risk, Blame::Change, policy).reason(), Some(&reason));
+        assert!(!verdict(ProblemEffect::Risk, Blame::Deploy, policy).fails());
     }
 
     #[test]
     fn differences_fail_the_command_without_changing_its_status() {
-        let policy = Policy { objection: Some(Objection::Changes), ..Policy::DEPLOY };
+        let policy = ExitPolicy { objection: Some(Objection::Changes), ..ExitPolicy::DEPLOY };
         let verdict = super::decide(&[], policy);
         assert!(verdict.fails());
         assert_eq!(verdict.status(), DeployStatus::Works);

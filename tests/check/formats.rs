@@ -8,7 +8,7 @@ use serde_json::Value;
 use swarm_plan::diagnostic::{Finding, Severity};
 use swarm_plan::output::{CheckFormat, CheckView, StackDiagnostics};
 use swarm_plan::testing::{self, fingerprints};
-use swarm_plan::testing::{Edit, Effect, Fix, Safety};
+use swarm_plan::testing::{Edit, Fix, FixEffect, Safety};
 use swarm_plan_core::source::{Sources, Span};
 
 use crate::support::{Case, Findings, expect_file, read, report, root};
@@ -85,7 +85,7 @@ fn odd() -> (Sources, Vec<Finding>) {
                 title: "repair".into(),
                 safety: Safety::Unsafe,
                 changes: Vec::new(),
-                effect: Effect::Changed,
+                effect: FixEffect::Changed,
                 services: BTreeSet::from(["web".to_owned()]),
                 edits: vec![
                     Edit { span, replacement: "\"\"".to_owned() },

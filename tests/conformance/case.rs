@@ -165,19 +165,20 @@ impl Case {
         });
         let name = convert::check_name(namespace);
         let all = || name.iter().chain(&stack.problems).chain(&problems);
-        let is_read = |it: &stack::Verdict| it.step <= stack::Step::Read;
+        let is_read = |it: &stack::DockerVerdict| it.step <= stack::RefusingStep::Read;
         let mut deploy = stack::verdict(all());
         let mut config = stack::config_verdict(&stack.problems);
         if let Some(text) = unread {
             if !deploy.as_ref().is_some_and(is_read) {
-                deploy = Some(stack::Verdict {
-                    step: stack::Step::Read,
+                deploy = Some(stack::DockerVerdict {
+                    step: stack::RefusingStep::Read,
                     text: text.as_str().into(),
                     at: None,
                 });
             }
             if !config.as_ref().is_some_and(is_read) {
-                config = Some(stack::Verdict { step: stack::Step::Read, text, at: None });
+                config =
+                    Some(stack::DockerVerdict { step: stack::RefusingStep::Read, text, at: None });
             }
         }
         Ok(Answer {
@@ -190,15 +191,15 @@ impl Case {
 }
 
 /// Returns the name that the recordings have for a step of a deploy.
-fn stage(step: stack::Step) -> &'static str {
-    use stack::Step;
+fn stage(step: stack::RefusingStep) -> &'static str {
+    use stack::RefusingStep;
     match step {
-        Step::Name => "name",
-        Step::Read | Step::File(..) | Step::Image => "load",
-        Step::Networks => "networks",
-        Step::Secrets => "secrets",
-        Step::Configs => "configs",
-        Step::Services => "services",
-        Step::Manager => "manager",
+        RefusingStep::Name => "name",
+        RefusingStep::Read | RefusingStep::File(..) | RefusingStep::Image => "load",
+        RefusingStep::Networks => "networks",
+        RefusingStep::Secrets => "secrets",
+        RefusingStep::Configs => "configs",
+        RefusingStep::Services => "services",
+        RefusingStep::Manager => "manager",
     }
 }

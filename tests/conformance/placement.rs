@@ -349,7 +349,7 @@ fn volume(doc: &Value) -> Named<Volume> {
 pub(super) fn cluster(doc: &Value) -> Cluster {
     let index = |it: &Value| list(&doc["nodes"]).position(|node| node["id"] == *it);
     let state = |it: &Value| TaskState::read(it.as_str().unwrap_or("running")).unwrap();
-    let task = |task: &Value| cluster::Task {
+    let task = |task: &Value| cluster::ListedTask {
         service: plain(text(&task["service"])),
         node: plain(text(&task["node"])),
         node_index: index(&task["node"]),

@@ -7,7 +7,7 @@ use serde_json::{Map, Value, json};
 use swarm_plan_core::cluster::TaskState;
 use swarm_plan_core::rollout::{
     self, Action, Behaviour, Containers, Event, Fault, FaultKind, RolloutEventKind, RolloutSummary,
-    Scenario, Step, Timeline, UpdateState,
+    Scenario, ScenarioAction, Timeline, UpdateState,
 };
 use swarm_plan_core::scheduler::NetworkDrivers;
 use swarm_plan_core::swarm::spec::ServiceSpec;
@@ -157,7 +157,7 @@ fn play(doc: &Value) -> Timeline {
     timeline
 }
 
-fn step<'a>(doc: &'a Value, spec: &'a ServiceSpec) -> Step<'a> {
+fn step<'a>(doc: &'a Value, spec: &'a ServiceSpec) -> ScenarioAction<'a> {
     let service = doc["service"].as_str().unwrap_or_default();
     let action = match doc["action"].as_str().unwrap() {
         "update" => Action::Update(service, spec),
@@ -168,7 +168,7 @@ fn step<'a>(doc: &'a Value, spec: &'a ServiceSpec) -> Step<'a> {
         "remove-node" => Action::RemoveNode(node_name(&doc["node"])),
         other => panic!("{other}"),
     };
-    Step { at: millis(&doc["at"]).unwrap_or_default(), action }
+    ScenarioAction { at: millis(&doc["at"]).unwrap_or_default(), action }
 }
 
 fn node_name(doc: &Value) -> &str {

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 use serde_json::Value;
-use swarm_plan::testing::{Effect, Safety};
+use swarm_plan::testing::{FixEffect, Safety};
 use swarm_plan_core::source;
 use swarm_plan_core::stack::config_verdict;
 use swarm_plan_core::value::release::Release;
@@ -81,7 +81,7 @@ fn corpus_files_stay_accepted_when_fixed() {
             };
             let keeps = |applied: &swarm_plan::testing::Applied| {
                 let offers = offered(applied.rule);
-                !offers.is_empty() && offers.iter().all(|it| it.effect == Effect::None)
+                !offers.is_empty() && offers.iter().all(|it| it.effect == FixEffect::None)
             };
             if fixed.applied.iter().all(keeps) && before.analysis.specs != fixed.analysis.specs {
                 writeln!(wrong, "{file}: the specs changed after {:?}", fixed.applied).unwrap();

@@ -14,7 +14,7 @@ use swarm_plan_core::stack::keys::{NEWEST, Names, ROOT, SERVICE, Type};
 use swarm_plan_core::stack::refused::{
     Amount, Choice, HealthTime, NameFault, Refused, TemplateFault, Templated,
 };
-use swarm_plan_core::stack::{Object, Problem, StackProblemDetails, Step};
+use swarm_plan_core::stack::{Object, RefusingStep, StackProblem, StackProblemDetails};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 use swarm_plan_core::swarm::validate;
 use swarm_plan_core::value::release::Release;
@@ -313,7 +313,8 @@ fn every_kind_of_problem_is_reported_by_exactly_one_rule() {
         seen[number(&fact)] = true;
         let mut sources = Sources::default();
         sources.add("stack.yml", "a: 1\n");
-        let problem = Problem::at(fact, Span::default()).refused(Release::default(), Step::Manager);
+        let problem = StackProblem::at(fact, Span::default())
+            .refused(Release::default(), RefusingStep::Manager);
         let words = findings_of_problem(&problem, &sources);
         // A wrapped number is recorded, but never reported.
         let expected = usize::from(!matches!(problem.fact, StackProblemDetails::Wrapped { .. }));
@@ -388,7 +389,8 @@ fn findings_are_worded_plainly() {
     for fact in facts() {
         let mut sources = Sources::default();
         sources.add("stack.yml", "a: 1\n");
-        let problem = Problem::at(fact, Span::default()).refused(Release::default(), Step::Manager);
+        let problem = StackProblem::at(fact, Span::default())
+            .refused(Release::default(), RefusingStep::Manager);
         findings.extend(findings_of_problem(&problem, &sources));
     }
     findings.extend(checked_cases().flat_map(|(_, found)| found).cloned());

@@ -8,7 +8,7 @@ use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::plan::diff::{self, Object};
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::environment::Environment;
-use swarm_plan_core::stack::{self, Step};
+use swarm_plan_core::stack::{self, RefusingStep};
 use swarm_plan_core::swarm::convert::{self, Existing};
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::validate;
@@ -38,7 +38,7 @@ fn differences(text: &str, name: &str, environment: &Environment, original: &Spe
     };
     let (specs, problems) = convert::convert(&input);
     if let Some(verdict) = stack::verdict(stack.problems.iter().chain(&problems)) {
-        assert!(verdict.step <= Step::Services);
+        assert!(verdict.step <= RefusingStep::Services);
         return vec![format!("refused: {}", verdict.text)];
     }
     let names =

@@ -19,9 +19,10 @@ fn observe(
     seconds: u64,
 ) -> (Progress, ProgressDetails) {
     let state = manager.state();
-    let tasks: Vec<watch::Task> = state.tasks.iter().filter_map(watch::Task::read).collect();
+    let tasks: Vec<watch::WatchedTask> =
+        state.tasks.iter().filter_map(watch::WatchedTask::read).collect();
     let answers = Answers {
-        services: state.services.iter().filter_map(watch::Service::read).collect(),
+        services: state.services.iter().filter_map(watch::WatchedService::read).collect(),
         current: tasks.iter().map(|it| it.id.clone()).collect(),
         tasks,
     };

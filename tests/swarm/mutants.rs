@@ -3,9 +3,9 @@
 use std::fs;
 
 use serde_json::{Value, json};
-use swarm_plan_core::stack::Step;
+use swarm_plan_core::stack::RefusingStep;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec, Specs};
-use swarm_plan_core::swarm::validate::{self, Refusal};
+use swarm_plan_core::swarm::validate::{self, SpecRefusal};
 
 use crate::conformance::Tally;
 use crate::conformance::mutants::Mutants;
@@ -35,7 +35,7 @@ fn the_manager_refuses_mutated_specs_as_predicted() {
     for _ in 0..Mutants::count(DEFAULT_COUNT) {
         let mutant = mutants.next();
         let stack = Stack::read("m", &mutant.folder.join("stack.yml"));
-        if stack.refusal.is_some_and(|it| it.step != Step::Manager) {
+        if stack.refusal.is_some_and(|it| it.step != RefusingStep::Manager) {
             continue;
         }
         for (kind, spec, own) in created(stack.specs) {
@@ -46,7 +46,7 @@ fn the_manager_refuses_mutated_specs_as_predicted() {
 }
 
 /// Returns the kind, the spec and the predicted errors of each object that the deploy would create.
-fn created(specs: Specs) -> Vec<(&'static str, Value, Vec<Refusal>)> {
+fn created(specs: Specs) -> Vec<(&'static str, Value, Vec<SpecRefusal>)> {
     let services = specs.services.into_values().map(without_dependencies);
     let services = services.map(|it| ("services", json!(it), validate::service(&it)));
     let networks = specs.networks.values();
@@ -70,7 +70,14 @@ fn without_dependencies(mut spec: ServiceSpec) -> ServiceSpec {
     spec
 }
 
-fn judge(swarm: &Swarm, kind: &str, spec: &Value, own: &[Refusal], name: &str, tally: &mut Tally) {
+fn judge(
+    swarm: &Swarm,
+    kind: &str,
+    spec: &Value,
+    own: &[SpecRefusal],
+    name: &str,
+    tally: &mut Tally,
+) {
     let (status, answer) = swarm.send("POST", &format!("/{kind}/create"), spec);
     let actual = if status < 300 {
         let id = text(if kind == "networks" { &answer["Id"] } else { &answer["ID"] });

@@ -17,7 +17,7 @@ use swarm_plan_core::swarm::validate;
 pub struct Stack {
     pub specs: Specs,
     /// The predicted error, if Docker refuses the stack.
-    pub refusal: Option<stack::Verdict>,
+    pub refusal: Option<stack::DockerVerdict>,
 }
 
 impl Stack {
@@ -48,11 +48,11 @@ impl Stack {
 }
 
 /// Returns the manager's first error about the content of a secret or config.
-fn content(specs: &Specs) -> Option<stack::Verdict> {
+fn content(specs: &Specs) -> Option<stack::DockerVerdict> {
     let secrets = specs.secrets.iter().flat_map(validate::secret);
     let refusal = secrets.chain(specs.configs.iter().flat_map(validate::config)).next()?;
     let text = format!("Error response from daemon: {refusal}");
-    Some(stack::Verdict { step: stack::Step::Manager, text, at: None })
+    Some(stack::DockerVerdict { step: stack::RefusingStep::Manager, text, at: None })
 }
 
 /// Parses an inventory. Panics if it has a problem.

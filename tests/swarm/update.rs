@@ -6,7 +6,9 @@ use std::slice;
 use std::thread::{self, sleep};
 use std::time::{Duration, Instant};
 
-use swarm_plan_core::rollout::{self, Action, Behaviour, Containers, Scenario, Step, Timeline};
+use swarm_plan_core::rollout::{
+    self, Action, Behaviour, Containers, Scenario, ScenarioAction, Timeline,
+};
 use swarm_plan_core::scheduler::{self, NetworkDrivers, TieBreaker};
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
@@ -307,7 +309,7 @@ fn simulate(speed: Speed, case: &Case, inventory: &str) -> Vec<SimulatedUpdate> 
         others: Vec::new(),
         networks: &networks,
         containers: Containers { usual, images, ..Containers::default() },
-        steps: vec![Step { at: 0, action: Action::Update(&spec.name, spec) }],
+        steps: vec![ScenarioAction { at: 0, action: Action::Update(&spec.name, spec) }],
         until: 0,
     };
     let ways = [TieBreaker::ByName, TieBreaker::Reverse]

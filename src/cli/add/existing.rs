@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use swarm_plan_project::repository::discovery::EnvironmentSet;
+use swarm_plan_project::repository::discovery::EnvironmentKinds;
 use swarm_plan_project::repository::disk::Disk;
 
 use crate::cli::add::draft::Draft;
@@ -132,7 +132,7 @@ impl WantedStack<'_> {
         // Returns the environments that words such as `prod` in the name and the paths stand for.
         let named_in = |name: &str, files: &[PathBuf], env_files: &[PathBuf]| {
             let paths = files.iter().chain(env_files).map(|it| document.written_path(it));
-            EnvironmentSet::named_in(paths.chain([name.to_owned()]))
+            EnvironmentKinds::named_in(paths.chain([name.to_owned()]))
         };
         // The base file is the same, but the override is not, as in `base.yml, staging.yml` and `base.yml, prod.yml`.
         let has_other_override = files.len() > 1

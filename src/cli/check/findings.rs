@@ -3,7 +3,9 @@
 use std::mem;
 
 use swarm_plan_lint::analysis::gaps::Gaps;
-use swarm_plan_lint::analysis::verdict::{Entry, Objection, Policy, ProblemAssessment, Verdict};
+use swarm_plan_lint::analysis::verdict::{
+    Entry, ExitPolicy, Objection, ProblemAssessment, Verdict,
+};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_project::deploy::report::{RepositoryReport, StackReport};
 
@@ -157,7 +159,10 @@ impl CheckResults {
         } else {
             self.has_pending_fixes.then_some(Objection::PendingFixes)
         };
-        verdict::of_command(&self.entries(), Policy { objection, ..Policy::of_check(self.fail_on) })
+        verdict::of_command(
+            &self.entries(),
+            ExitPolicy { objection, ..ExitPolicy::of_check(self.fail_on) },
+        )
     }
 
     /// Returns the outcome that follows from the `verdict`. Fails if an input could not be read or fixed.

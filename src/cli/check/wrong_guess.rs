@@ -12,7 +12,7 @@ use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::rule::FailureScope;
 use swarm_plan_project::repository::discovery::{
-    DeployEvidence, EnvironmentSet, Tree, is_spare, mentions_swarm,
+    DeployEvidence, EnvironmentKinds, Tree, is_spare, mentions_swarm,
 };
 use swarm_plan_project::repository::disk::Disk;
 
@@ -78,7 +78,7 @@ fn suspect<'s>(
     let may_be_for_compose = problems().any(is_rejection) && !mentions_swarm(&relative);
     // A file whose services another stack has too is probably a leftover copy. `stack.staging.yml` is not: it has the
     // services of production, but is deployed by hand.
-    let names_environment = EnvironmentSet::named_in([&relative]) != EnvironmentSet::default();
+    let names_environment = EnvironmentKinds::named_in([&relative]) != EnvironmentKinds::default();
     let is_leftover = !names_environment && checked.iter().any(|it| is_copy_of(stack, it));
     // A spare file has a path that suggests development, a test or an example, as `shop.dev.yml` does.
     (is_spare(&relative) || may_be_for_compose || is_leftover).then_some(Suspect {

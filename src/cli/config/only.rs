@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::environment::Environment;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
-use swarm_plan_core::stack::{self, Stack, Step};
+use swarm_plan_core::stack::{self, RefusingStep, Stack};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_lint::analysis::{
@@ -40,7 +40,7 @@ pub(super) fn run(
         DeployContext { request, contents: ContentLoading::Read, ..inputs.context() },
     );
     // Only the client's errors count here, not those that a manager would return.
-    if let Some(verdict) = whole.verdict.clone().filter(|it| it.step < Step::Manager) {
+    if let Some(verdict) = whole.verdict.clone().filter(|it| it.step < RefusingStep::Manager) {
         if let Some(reason) = verdict.at.and_then(|it| unset_variables_at(it, &whole.stack)) {
             terminal::complain(&reason);
         }
@@ -224,7 +224,8 @@ fn difference_after_reload(whole: &PreparedDeploy, text: &str, keys: &[&str]) ->
             .iter()
             .all(|(name, it)| original_specs.networks.get(name) == Some(it));
     // The client must accept the text. The manager's errors do not count here.
-    let is_sound = has_same_objects && part.verdict.iter().all(|it| it.step >= Step::Manager);
+    let is_sound =
+        has_same_objects && part.verdict.iter().all(|it| it.step >= RefusingStep::Manager);
 
     // A problem outside the services is reported for the first of them.
     let key = keys.iter().find(|it| {

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 use swarm_plan_core::value::release::Version;
-use swarm_plan_lint::analysis::verdict::{FailingDeploys, Policy};
+use swarm_plan_lint::analysis::verdict::{ExitPolicy, FailingDeploys};
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_project::repository::disk::DirectoryOverlay;
 
@@ -185,9 +185,9 @@ impl Arguments {
     }
 
     /// Returns the options that decide which problems make the command fail.
-    pub(super) fn policy(&self) -> Policy {
+    pub(super) fn policy(&self) -> ExitPolicy {
         let deploys = if self.new { FailingDeploys::New } else { FailingDeploys::Known };
-        Policy { fail_on: self.fail_on.map(Into::into), deploys, objection: None }
+        ExitPolicy { fail_on: self.fail_on.map(Into::into), deploys, objection: None }
     }
 
     /// Returns the options of the report, for a terminal of `width` columns.

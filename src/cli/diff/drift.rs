@@ -13,7 +13,7 @@ use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 use swarm_plan_lint::analysis::history::AskedService;
-use swarm_plan_lint::analysis::verdict::Policy;
+use swarm_plan_lint::analysis::verdict::ExitPolicy;
 use swarm_plan_lint::behavior::running_commit::ServiceHistory;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 use swarm_plan_lint::rules;
@@ -59,7 +59,7 @@ pub(super) struct SwarmOverview {
     unmasked: BTreeSet<String>,
     /// The host names of the workers that are down. They don't count for `--exit-code`.
     lost_workers: Vec<String>,
-    policy: Policy,
+    policy: ExitPolicy,
     /// Whether the user asks if the stacks may be deployed, so that one which doesn't run yet can fail the command.
     is_gate: bool,
 }

@@ -1,7 +1,7 @@
 //! Compares all stacks of `diff`, decides the verdict, and prints the report. Every form of the command takes this path.
 
 use swarm_plan_lint::analysis::outcome::DeployStatus;
-use swarm_plan_lint::analysis::verdict::{Objection, Policy};
+use swarm_plan_lint::analysis::verdict::{ExitPolicy, Objection};
 use swarm_plan_project::repository::disk::Checkout;
 use swarm_plan_project::repository::phase::Phase;
 
@@ -18,7 +18,9 @@ use crate::cli::history_tip;
 use crate::cli::outcome::Outcome;
 use crate::cli::page_origin;
 use crate::cli::terminal::Terminal;
-use crate::output::{ComparedChange, JsonShape, PlanFormat, Problem, ReportOptions, StackState};
+use crate::output::{
+    ComparedChange, JsonShape, PlanFormat, ReportOptions, ShownProblem, StackState,
+};
 use crate::review::{status_findings, verdict};
 
 /// The result of comparing all stacks.
@@ -67,10 +69,10 @@ pub(super) fn report(
         } else {
             (args.exit_code && has_differences).then_some(Objection::Changes)
         };
-    options.policy = Policy { objection, ..options.policy };
+    options.policy = ExitPolicy { objection, ..options.policy };
     let entries = change.entries();
     let verdict = verdict::of_command(&entries, options.policy);
-    change.verdict_of_deploys = verdict::decide(&entries, Policy::DEPLOY);
+    change.verdict_of_deploys = verdict::decide(&entries, ExitPolicy::DEPLOY);
 
     let has_no_changes =
         !has_differences && !change.has_effect() && verdict.status() == DeployStatus::Works;
@@ -138,7 +140,7 @@ pub(super) fn compare_all(
 
     for loose in &rest.findings {
         let findings = status_findings::of_loose(loose).into_iter();
-        change.loose.extend(findings.map(|it| (loose.report.label.clone(), Problem::of(it))));
+        change.loose.extend(findings.map(|it| (loose.report.label.clone(), ShownProblem::of(it))));
     }
     if options.format != PlanFormat::Json {
         let mut comparer = Comparer::new(args, global, options, IfSame::Compare);

@@ -103,7 +103,7 @@ fn did_you_mean<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> String 
 
 /// Fails if a `survive` entry of the settings is not a keyword, a node or a zone.
 pub(in crate::cli) fn check_policy(
-    wanted: &settings::Policy,
+    wanted: &settings::PlanSettings,
     cluster: &Cluster,
 ) -> Result<(), Error> {
     let Some(word) = wanted.survive.iter().find(|it| Survive::read(it, cluster).is_none()) else {

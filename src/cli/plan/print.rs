@@ -1,6 +1,6 @@
 //! Decides the verdict on all swarms, and prints their plans or the steps of `--maintenance`.
 
-use swarm_plan_lint::analysis::verdict::{Entry, Policy, Verdict};
+use swarm_plan_lint::analysis::verdict::{Entry, ExitPolicy, Verdict};
 use swarm_plan_project::repository::disk::Checkout;
 use swarm_plan_project::repository::phase::Phase;
 use termcolor::{NoColor, WriteColor};
@@ -72,13 +72,13 @@ pub(super) fn report(
         };
 
         // A swarm that is not shown still counts for the verdict. Both lists get a section, but only one is printed.
-        let is_shown = !is_brief || verdict::decide(&swarm_entries, Policy::DEPLOY).fails();
+        let is_shown = !is_brief || verdict::decide(&swarm_entries, ExitPolicy::DEPLOY).fails();
         plans.push(section(swarm, plan.filter(|_| is_shown)));
         maintenances.push(section(swarm, steps.filter(|_| is_shown)));
         entries.extend(swarm_entries);
     }
 
-    let verdict = verdict::of_command(&entries, Policy::DEPLOY);
+    let verdict = verdict::of_command(&entries, ExitPolicy::DEPLOY);
     // `--maintenance` has no page, and `--quiet` reports only a failure.
     if (is_page_without_plan && args.maintenance) || (is_brief && !verdict.fails()) {
         return Ok(verdict);

@@ -168,7 +168,7 @@ fn simulate<'p>(
     }
 
     let _phase = Phase::start("simulating");
-    let bar = TransientProgressBar::new(label(plan::Stage::Placing), 0, global.quiet);
+    let bar = TransientProgressBar::new(label(plan::PlanningStage::Placing), 0, global.quiet);
     let show = |it: plan::Progress| bar.show(label(it.stage), it.done, it.of);
 
     let accepted: Vec<usize> = planned.accepted.iter().map(|it| it.index).collect();
@@ -194,10 +194,10 @@ fn offers_failures(args: &Arguments) -> bool {
 }
 
 /// Names a stage in the progress bar.
-fn label(stage: plan::Stage) -> &'static str {
+fn label(stage: plan::PlanningStage) -> &'static str {
     match stage {
-        plan::Stage::Placing => "placing tasks",
-        plan::Stage::Updates => "simulating updates",
-        plan::Stage::Losses => "simulating failures",
+        plan::PlanningStage::Placing => "placing tasks",
+        plan::PlanningStage::Updates => "simulating updates",
+        plan::PlanningStage::Losses => "simulating failures",
     }
 }

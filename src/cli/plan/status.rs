@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{Lost, Plan};
 use swarm_plan_lint::analysis::outcome::{self, DeployStatus, PlanBasis};
-use swarm_plan_lint::analysis::verdict::{Entry, Policy, ProblemAssessment};
+use swarm_plan_lint::analysis::verdict::{Entry, ExitPolicy, ProblemAssessment};
 
 use crate::review::reported_finding::ReportedFinding;
 use crate::review::simulation::PlanStatus;
@@ -62,7 +62,7 @@ impl StatusFacts<'_> {
 
         let mut entries: Vec<_> = self.findings.iter().map(|it| it.entry(plan.stack)).collect();
         entries.push(simulation_entry(plan.stack, outcome::status_of_plan(plan, basis)));
-        let status = verdict::decide(&entries, Policy::DEPLOY).status();
+        let status = verdict::decide(&entries, ExitPolicy::DEPLOY).status();
         (PlanStatus { status, is_certain, left_to_chance }, entries)
     }
 

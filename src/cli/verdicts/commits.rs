@@ -2,11 +2,11 @@
 
 use std::cmp::Reverse;
 
-use swarm_plan_lint::analysis::verdict::Effect;
+use swarm_plan_lint::analysis::verdict::ProblemEffect;
 use swarm_plan_lint::rules::{RuleTopic, id};
 
 use crate::output::{
-    ComparedChange, DeployLikelihood, JudgedCommit, Problem, ReportOptions, StackState,
+    ComparedChange, DeployLikelihood, JudgedCommit, ReportOptions, ShownProblem, StackState,
 };
 use crate::review::verdict;
 
@@ -59,18 +59,21 @@ pub(crate) fn has_unchecked_edit(change: &ComparedChange) -> bool {
     change.stacks.iter().any(|it| {
         (it.likelihood == DeployLikelihood::Possible && !it.rows.is_empty())
             || it.state == StackState::Refused
-    }) || change.problems().any(|(_, it)| it.is_own() && it.weight.effect() == Effect::Unknown)
+    }) || change
+        .problems()
+        .any(|(_, it)| it.is_own() && it.weight.effect() == ProblemEffect::Unknown)
 }
 
 /// Returns the worst old problem that a `change` runs into: Docker still rejects a stack that it edits, or it
 /// restarts a service that then fails or loses its data.
-fn worst_triggered_problem(change: &ComparedChange) -> Option<&Problem> {
+fn worst_triggered_problem(change: &ComparedChange) -> Option<&ShownProblem> {
     let triggered = change.stacks.iter().flat_map(|stack| {
         let old = stack.problems.iter().filter(|it| !it.is_own() && it.weight.is_of_change());
         old.filter(|problem| match problem.weight.effect() {
-            Effect::Rejects => true,
+            ProblemEffect::Rejects => true,
             effect => {
-                effect >= Effect::Risk && problem.block.services.iter().any(|it| stack.restarts(it))
+                effect >= ProblemEffect::Risk
+                    && problem.block.services.iter().any(|it| stack.restarts(it))
             }
         })
     });
@@ -78,7 +81,7 @@ fn worst_triggered_problem(change: &ComparedChange) -> Option<&Problem> {
 }
 
 /// Removes and returns the problems that were there before a `change`.
-fn take_inherited_problems(change: &mut ComparedChange) -> Vec<Problem> {
+fn take_inherited_problems(change: &mut ComparedChange) -> Vec<ShownProblem> {
     let stacks = change.stacks.iter_mut();
     stacks.flat_map(|stack| stack.problems.extract_if(.., |it| !it.is_own())).collect()
 }
@@ -87,12 +90,12 @@ fn take_inherited_problems(change: &mut ComparedChange) -> Vec<Problem> {
 fn defer_update_failures(change: &mut ComparedChange) {
     for stack in &mut change.stacks {
         let mut problems = std::mem::take(&mut stack.problems);
-        for Problem { weight, block, .. } in &mut problems {
+        for ShownProblem { weight, block, .. } in &mut problems {
             let needs_update = block.rule.is_some_and(|it| id::HARMFUL_START_FIRST.contains(&it));
             let is_of_new_service =
                 !block.services.is_empty() && block.services.iter().all(|it| stack.creates(it));
             if needs_update && is_of_new_service && weight.effect().is_failure() {
-                *weight = weight.with_effect(Effect::Risk);
+                *weight = weight.with_effect(ProblemEffect::Risk);
             }
         }
         stack.problems = problems;
@@ -100,11 +103,13 @@ fn defer_update_failures(change: &mut ComparedChange) {
 }
 
 /// Returns the problem of a `change` that costs most. Lost data is only a warning, but outweighs the error about a password.
-fn worst_own_problem(change: &ComparedChange) -> Option<&Problem> {
+fn worst_own_problem(change: &ComparedChange) -> Option<&ShownProblem> {
     let all = change.problems().map(|(_, it)| it);
-    all.filter(|it| it.is_own() && it.weight.effect() >= Effect::Risk).min_by_key(|problem| {
-        let loses_data = RuleTopic::of(problem.block.rule) == RuleTopic::LostData;
-        let impact = problem.finding.as_ref().map(|finding| finding.stage.impact);
-        Reverse((problem.weight.effect(), loses_data, impact, problem.weight.severity()))
-    })
+    all.filter(|it| it.is_own() && it.weight.effect() >= ProblemEffect::Risk).min_by_key(
+        |problem| {
+            let loses_data = RuleTopic::of(problem.block.rule) == RuleTopic::LostData;
+            let impact = problem.finding.as_ref().map(|finding| finding.stage.impact);
+            Reverse((problem.weight.effect(), loses_data, impact, problem.weight.severity()))
+        },
+    )
 }

@@ -1,38 +1,38 @@
 //! Weighs the problems of a compared stack once its rows are known, so that the two don't repeat or contradict each other.
 
-use swarm_plan_lint::analysis::verdict::{Blame, Effect, Policy};
+use swarm_plan_lint::analysis::verdict::{Blame, ExitPolicy, ProblemEffect};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-use crate::output::{ComparedStack, DeployVerdict, Problem};
+use crate::output::{ComparedStack, DeployVerdict, ShownProblem};
 use crate::review::verdict;
 
 /// Reconciles the problems that rules found in a `stack` with its *rows*, the lines in which `diff` says what happens
 /// to each object. Returns the verdict on the deploy of this stack alone.
 ///
 /// Of the command's `policy`, only `--fail-on` applies, and only to whether the deploy `passes`.
-pub(crate) fn settle(stack: &mut ComparedStack, policy: Policy) -> DeployVerdict {
+pub(crate) fn settle(stack: &mut ComparedStack, policy: ExitPolicy) -> DeployVerdict {
     let mut problems = std::mem::take(&mut stack.problems);
     // Drop the claim that a service will not restart if its row says that it will. A rule sees only the specs, but a
     // row can also know of a restart from the files.
     problems.retain(|problem| !problem.missed_restart().is_some_and(|it| stack.restarts(it)));
     // An old warning does not count as a risk of this deploy if a row already names its cause.
     for problem in problems.iter_mut().filter(|it| only_repeats_row(it, stack)) {
-        problem.weight = problem.weight.with_effect(Effect::None);
+        problem.weight = problem.weight.with_effect(ProblemEffect::None);
     }
     stack.problems = problems;
 
     let entries: Vec<_> = stack.entries().collect();
-    let with_threshold = Policy { fail_on: policy.fail_on, ..Policy::DEPLOY };
+    let with_threshold = ExitPolicy { fail_on: policy.fail_on, ..ExitPolicy::DEPLOY };
     DeployVerdict {
-        verdict: verdict::decide(&entries, Policy::DEPLOY),
+        verdict: verdict::decide(&entries, ExitPolicy::DEPLOY),
         passes: !verdict::decide(&entries, with_threshold).fails(),
     }
 }
 
 /// Whether a problem is an old warning whose cause a row names.
-fn only_repeats_row(problem: &Problem, stack: &ComparedStack) -> bool {
+fn only_repeats_row(problem: &ShownProblem, stack: &ComparedStack) -> bool {
     problem.block.is_existing
-        && problem.weight.effect() == Effect::Risk
+        && problem.weight.effect() == ProblemEffect::Risk
         && problem.weight.severity() == Severity::Warning
         && problem.finding.as_ref().is_some_and(|it| stack.names_cause_of(it))
 }

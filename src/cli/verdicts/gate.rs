@@ -7,7 +7,7 @@ use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_project::deploy::full_path;
 
-use crate::output::{ComparedChange, FindingKey, GateReport, Problem, key_of};
+use crate::output::{ComparedChange, FindingKey, GateReport, ShownProblem, key_of};
 use crate::review::reported_finding::ReportedFinding;
 use crate::review::stable_hash::conflict_fingerprint;
 use crate::review::verdict;
@@ -93,7 +93,7 @@ pub(crate) fn verdict(job: &GateReport) -> Verdict {
 }
 
 /// Returns the problems that the report of the changes shows.
-fn problems_of_change(change: &mut ComparedChange) -> impl Iterator<Item = &mut Problem> {
+fn problems_of_change(change: &mut ComparedChange) -> impl Iterator<Item = &mut ShownProblem> {
     let of_stacks = change.stacks.iter_mut().flat_map(|it| &mut it.problems);
     let all = change.loose.iter_mut().map(|(_, it)| it).chain(of_stacks);
     all.filter(|it| it.weight.is_of_change() && it.weight.is_notable())
@@ -102,7 +102,7 @@ fn problems_of_change(change: &mut ComparedChange) -> impl Iterator<Item = &mut 
 /// Pairs a `problem` from `diff` with the same finding of `check`, and gives both the higher of their severities.
 /// Returns the key of that finding (its rule, path and line), or `None` if the problem is not the finding of a rule.
 fn match_finding(
-    problem: &mut Problem,
+    problem: &mut ShownProblem,
     index: &mut CheckIndex,
     checked: &mut [Listed],
     fail_on: Severity,

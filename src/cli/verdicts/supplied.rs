@@ -1,6 +1,6 @@
 //! Judges findings that come without a command's options, such as those of the library, or mistakes in the settings.
 
-use swarm_plan_lint::analysis::verdict::{Entry, Policy, ProblemAssessment};
+use swarm_plan_lint::analysis::verdict::{Entry, ExitPolicy, ProblemAssessment};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
 use crate::output::{CheckOptions, CheckReport, ReportedStack};
@@ -17,7 +17,8 @@ pub(crate) fn report<'a>(
         rule: Some(it.rule),
         weight: ProblemAssessment::of_supplied(it),
     });
-    let verdict = verdict::decide(&entries.collect::<Vec<_>>(), Policy::of_check(Severity::Error));
+    let verdict =
+        verdict::decide(&entries.collect::<Vec<_>>(), ExitPolicy::of_check(Severity::Error));
     let stacks = stacks.iter().copied().map(ReportedStack::of_findings);
     CheckReport::new(stacks.collect(), verdict, options)
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::cluster::UpdateState;
-use swarm_plan_core::watch::Service;
+use swarm_plan_core::watch::WatchedService;
 use swarm_plan_project::deploy::StackDeploy;
 use swarm_plan_project::repository::phase::Phase;
 
@@ -79,12 +79,12 @@ impl<'a> WatchedDeploy<'a> {
     }
 
     /// Returns the name of the stack, or else those of the stacks of the followed `services`.
-    pub(super) fn title(&self, services: &[Service]) -> String {
+    pub(super) fn title(&self, services: &[WatchedService]) -> String {
         self.name.clone().unwrap_or_else(|| Vec::from_iter(stack_names(services)).join(", "))
     }
 
     /// Returns the stacks of the followed `services`. A stack that is not found is left out, or has no files.
-    pub(super) fn stacks(&self, services: &[Service]) -> Result<Vec<StackDeploy>, Error> {
+    pub(super) fn stacks(&self, services: &[WatchedService]) -> Result<Vec<StackDeploy>, Error> {
         if self.name.is_some() {
             return Ok(Vec::from_iter(self.stack.clone()));
         }
@@ -104,7 +104,7 @@ impl<'a> WatchedDeploy<'a> {
     pub(super) fn release(
         &self,
         scope: WatchScope,
-        services: &[Service],
+        services: &[WatchedService],
         before: &ServicesSnapshot,
     ) -> WatchedRelease {
         // Without a command to run, the deploy happened before `watch` started. `before` then already shows its result,
@@ -164,6 +164,6 @@ impl<'a> WatchedDeploy<'a> {
     }
 }
 
-fn stack_names(services: &[Service]) -> BTreeSet<&str> {
+fn stack_names(services: &[WatchedService]) -> BTreeSet<&str> {
     services.iter().filter_map(|it| it.stack.as_deref()).collect()
 }

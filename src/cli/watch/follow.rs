@@ -13,8 +13,8 @@ use swarm_plan_core::plan::host_ports::HostPortMove;
 use swarm_plan_core::plan::moved::moved_tasks;
 use swarm_plan_core::private::{PrivateText, SwarmPieces, TextOrigin};
 use swarm_plan_core::watch::{
-    Answers, LogSecrets, Progress, ProgressDetails, Service, State, Task, TaskLogTail, Watch,
-    WatchContext, unreadable_driver,
+    Answers, LogSecrets, Progress, ProgressDetails, State, TaskLogTail, Watch, WatchContext,
+    WatchedService, WatchedTask, unreadable_driver,
 };
 use swarm_plan_project::remote::engine::{List, Session, Target};
 use swarm_plan_project::repository::phase::Phase;
@@ -47,7 +47,7 @@ const LAST_QUESTIONS: Duration = Duration::from_secs(3);
 ///
 /// Fails if the manager does not respond for 30 seconds, or not at all before `timeout`.
 pub(super) fn follow(
-    services: &[Service],
+    services: &[WatchedService],
     manager: &mut ManagerSession,
     timeout: Option<Duration>,
     printer: &mut ProgressPrinter,
@@ -229,7 +229,7 @@ impl<'a> ManagerSession<'a> {
     /// Finds the tasks that the last update of the followed services has moved away from their local volumes, or
     /// together with their host ports.
     pub(super) fn moves(&self, state: &SwarmState) -> Vec<WatchNote> {
-        let tasks: Vec<Task> = self.tasks.iter().filter_map(Task::read).collect();
+        let tasks: Vec<WatchedTask> = self.tasks.iter().filter_map(WatchedTask::read).collect();
         let moved = |value: &Value| {
             let service = state.running.services.get(&text(value, "/Spec/Name")?)?;
             let started = text(value, "/UpdateStatus/StartedAt")?;
@@ -250,7 +250,8 @@ impl<'a> ManagerSession<'a> {
 
         let raw_services = self.session.need(List::ServicesOf(ids))?;
         self.context.set_services(&raw_services);
-        let services: Vec<Service> = raw_services.iter().filter_map(Service::read).collect();
+        let services: Vec<WatchedService> =
+            raw_services.iter().filter_map(WatchedService::read).collect();
 
         // A filter that names a removed service makes the whole request fail.
         let existing_ids: Vec<String> = services.iter().map(|it| it.id.clone()).collect();
@@ -278,18 +279,18 @@ impl<'a> ManagerSession<'a> {
 
         Ok(Answers {
             services,
-            tasks: self.tasks.iter().filter_map(Task::read).collect(),
+            tasks: self.tasks.iter().filter_map(WatchedTask::read).collect(),
             current: current.iter().filter_map(|it| text(it, "/ID")).collect(),
         })
     }
 
     fn replace_tasks(&mut self, tasks: Vec<Value>) {
         let listed: BTreeSet<_> = tasks.iter().map(|it| text(it, "/ID")).collect();
-        let is_history = |task: Task| task.has_ended() && !task.is_wanted();
+        let is_history = |task: WatchedTask| task.has_ended() && !task.is_wanted();
 
         let mut dropped = std::mem::replace(&mut self.tasks, tasks);
         dropped.retain(|it| {
-            !listed.contains(&text(it, "/ID")) && Task::read(it).is_some_and(is_history)
+            !listed.contains(&text(it, "/ID")) && WatchedTask::read(it).is_some_and(is_history)
         });
         self.forgotten_tasks.append(&mut dropped);
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::FileKind;
-use swarm_plan_core::watch::Service;
+use swarm_plan_core::watch::WatchedService;
 use swarm_plan_project::deploy::StackDeploy;
 use swarm_plan_project::repository::discovery::base::script_format::is_program;
 use swarm_plan_project::repository::discovery::interpreting::programs::ProgramAction;
@@ -25,11 +25,11 @@ const MAX_SCRIPTS: usize = 50;
 #[derive(Default)]
 pub(super) struct WatchScope {
     /// Those that the command is known to deploy.
-    pub own: Vec<Service>,
+    pub own: Vec<WatchedService>,
     /// Those that it may deploy.
-    pub unattributed: Vec<Service>,
+    pub unattributed: Vec<WatchedService>,
     /// Those that it does not deploy.
-    pub foreign: Vec<Service>,
+    pub foreign: Vec<WatchedService>,
     /// The names of the services of a named stack that the command has left alone.
     pub untouched: BTreeSet<String>,
 }
@@ -49,14 +49,18 @@ impl WatchScope {
     }
 
     /// Returns the services that the command deploys, or may deploy.
-    pub(super) fn followed(&self) -> Vec<Service> {
+    pub(super) fn followed(&self) -> Vec<WatchedService> {
         [&self.own[..], &self.unattributed].concat()
     }
 
     /// Sorts the services that `changed` while a `command` such as `./deploy.sh` ran, because someone else can deploy
     /// at the same time. The command deploys the `own` ones, may deploy the `unattributed` ones, and does not deploy
     /// the `foreign` ones.
-    pub(super) fn new(changed: Vec<Service>, command: &[String], global: &GlobalArgs) -> Self {
+    pub(super) fn new(
+        changed: Vec<WatchedService>,
+        command: &[String],
+        global: &GlobalArgs,
+    ) -> Self {
         let scripts = Scripts::read(command);
         let mut deploys = OpenProjects::new(global)
             .and_then(|mut it| choose::all(&[], &StackArgs::default(), &mut it))
@@ -67,7 +71,7 @@ impl WatchScope {
             deploys.retain(|it| scripts.run(it));
         }
 
-        let is_own = |service: &Service| {
+        let is_own = |service: &WatchedService| {
             let is_named_by_command =
                 service.stack.iter().chain([&service.name]).any(|it| scripts.names.contains(it));
             let is_in_expected_stack =
@@ -87,7 +91,7 @@ impl WatchScope {
 }
 
 /// Returns the name of each service's stack, or its own name if it has none. Returns `None` for an empty list.
-pub(super) fn owners(services: &[Service]) -> Option<Vec<String>> {
+pub(super) fn owners(services: &[WatchedService]) -> Option<Vec<String>> {
     let names: BTreeSet<&String> =
         services.iter().map(|it| it.stack.as_ref().unwrap_or(&it.name)).collect();
     (!names.is_empty()).then(|| names.into_iter().cloned().collect())

@@ -5,7 +5,7 @@ use std::io::{IsTerminal, stderr, stdout};
 use std::time::Duration;
 
 use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
-use swarm_plan_core::watch::{PreviousSpecState, Progress, ProgressDetails, Service, State};
+use swarm_plan_core::watch::{PreviousSpecState, Progress, ProgressDetails, State, WatchedService};
 use swarm_plan_project::repository::phase::Phase;
 
 use crate::cli::args::ListFormat;
@@ -35,7 +35,7 @@ impl ProgressPrinter {
     /// `expected` has the estimated duration of each service's update, in milliseconds.
     pub(super) fn new(
         deploy: &WatchedDeploy,
-        services: &[Service],
+        services: &[WatchedService],
         expected: BTreeMap<String, u64>,
     ) -> Self {
         let mut watched =

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashMap;
 use serde_json::Value;
-use swarm_plan_core::watch::Service;
+use swarm_plan_core::watch::WatchedService;
 
 /// The services of a swarm at one moment.
 pub(super) struct ServicesSnapshot {
-    pub services: Vec<Service>,
+    pub services: Vec<WatchedService>,
     by_id: FxHashMap<String, Version>,
 }
 
@@ -24,7 +24,7 @@ impl ServicesSnapshot {
         let mut services = Vec::new();
         let mut by_id = FxHashMap::default();
         for value in values {
-            let Some(service) = Service::read(value) else { continue };
+            let Some(service) = WatchedService::read(value) else { continue };
             let update_started_at = value["UpdateStatus"]["StartedAt"].as_str().map(str::to_owned);
             by_id.insert(service.id.clone(), Version { index: service.version, update_started_at });
             services.push(service);
@@ -32,12 +32,12 @@ impl ServicesSnapshot {
         Self { services, by_id }
     }
 
-    pub(super) fn has(&self, service: &Service) -> bool {
+    pub(super) fn has(&self, service: &WatchedService) -> bool {
         self.by_id.contains_key(&service.id)
     }
 
     /// Returns the names of all services but the `followed` ones.
-    pub(super) fn names_except(&self, followed: &[Service]) -> BTreeSet<&str> {
+    pub(super) fn names_except(&self, followed: &[WatchedService]) -> BTreeSet<&str> {
         let mut names: BTreeSet<&str> = self.services.iter().map(|it| &*it.name).collect();
         for service in followed {
             names.remove(service.name.as_str());
@@ -47,7 +47,7 @@ impl ServicesSnapshot {
 
     /// Whether someone has created or updated a service since `before`. Its version also rises when
     /// Swarm pauses, completes or rolls back an earlier update.
-    pub(super) fn is_written_since(&self, before: &Self, service: &Service) -> bool {
+    pub(super) fn is_written_since(&self, before: &Self, service: &WatchedService) -> bool {
         let both = before.by_id.get(&service.id).zip(self.by_id.get(&service.id));
         both.is_none_or(|(old, new)| {
             old.index != new.index

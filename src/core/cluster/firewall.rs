@@ -10,13 +10,13 @@ use std::ops::RangeInclusive;
 #[derive(Clone, Debug, Default)]
 pub struct Firewall {
     /// The policy for packets that match no rule.
-    pub default: Spanned<Policy>,
+    pub default: Spanned<FirewallAction>,
     pub allow: Vec<Allow>,
 }
 
 /// The action that a firewall takes on a packet.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Policy {
+pub enum FirewallAction {
     #[default]
     Deny,
     Allow,
@@ -119,13 +119,13 @@ impl Firewall {
     /// Whether `ports` are open to at least one source.
     pub fn opens(&self, ports: &Ports) -> bool {
         let opens = |rule: &Allow| rule.ports.iter().any(|allowed| allowed.covers(ports));
-        self.default.value == Policy::Allow || self.allow.iter().any(opens)
+        self.default.value == FirewallAction::Allow || self.allow.iter().any(opens)
     }
 
     /// Whether `ports` are open to `from`, which is the name and address of a node, or `None` for
     /// an arbitrary client.
     pub fn lets_in(&self, from: Option<(&str, &str)>, ports: &Ports) -> bool {
-        self.default.value == Policy::Allow
+        self.default.value == FirewallAction::Allow
             || self.allow.iter().any(|rule| {
                 rule.from.meets(from) && rule.ports.iter().any(|allowed| allowed.covers(ports))
             })

@@ -31,7 +31,8 @@ pub use free_text::served_hosts;
 pub use manager_status::Reachability;
 pub use node::{Amount, Availability, Csi, Generic, Node, NodeStatus, Platform, Plugin};
 pub use object::{
-    Defaults, Network, Service, Settings, Sharing, Task, TaskState, Volume, VolumeAvailability,
+    Defaults, ListedService, ListedTask, Network, Settings, Sharing, TaskState, Volume,
+    VolumeAvailability,
 };
 pub use problem::{Kind, Problem, Twice};
 pub use task_error::TaskError;
@@ -73,8 +74,8 @@ pub struct Cluster {
     /// Cluster volumes.
     pub volumes: Option<Vec<Named<Volume>>>,
     pub networks: Option<Shared<Vec<Named<Network>>>>,
-    pub services: Option<Shared<Vec<Named<Service>>>>,
-    pub tasks: Option<Shared<Vec<Task>>>,
+    pub services: Option<Shared<Vec<Named<ListedService>>>>,
+    pub tasks: Option<Shared<Vec<ListedTask>>>,
     /// The complete running state that a deploy is compared with, if it is available.
     pub running: Option<Box<DeployedState>>,
     /// Further facts about the swarm, such as the directories that all nodes mount.
@@ -162,7 +163,7 @@ impl Cluster {
     }
 
     /// Returns the running service called `name`.
-    pub fn service(&self, name: &str) -> Option<&Named<Service>> {
+    pub fn service(&self, name: &str) -> Option<&Named<ListedService>> {
         self.services.iter().flatten().find(|it| it.name.value == name)
     }
 }

@@ -76,7 +76,7 @@ pub enum Sharing {
 
 /// A service that is already running.
 #[derive(Clone, Debug, Default)]
-pub struct Service {
+pub struct ListedService {
     pub spec: ServiceSpec,
     /// The service ID, or an empty string if it is unknown.
     pub id: String,
@@ -86,7 +86,7 @@ pub struct Service {
 
 /// Tasks of one service on one node.
 #[derive(Clone, Debug)]
-pub struct Task {
+pub struct ListedTask {
     pub service: Spanned<String>,
     /// The node's name, ID or hostname, as written.
     pub node: Spanned<String>,

@@ -6,7 +6,7 @@
 
 use crate::cluster::BUILT_IN_NETWORKS;
 use crate::cluster::{Cluster, Network};
-use crate::plan::service::{Service, is_running};
+use crate::plan::service::{PlannedService, is_running};
 use crate::plan::subnet::{self, SubnetCapacity};
 use crate::scheduler::Schedule;
 use crate::source::Named;
@@ -79,9 +79,9 @@ pub struct AddressUsage {
 impl AddressUsage {
     /// Counts the addresses in a schedule.
     pub fn of(schedule: &Schedule) -> Self {
-        let services = schedule.services.iter().map(|it| Service {
+        let services = schedule.services.iter().map(|it| PlannedService {
             key: it.is_deployed.then_some(it.name),
-            ..Service::of(it, it.spec)
+            ..PlannedService::of(it, it.spec)
         });
         Self::of_services(&services.collect::<Vec<_>>())
     }
@@ -90,7 +90,7 @@ impl AddressUsage {
     ///
     /// Each of those takes an address from the network's subnet, a node for its load balancer. Three replicas on
     /// two nodes therefore need six addresses, or five with `endpoint_mode: dnsrr`, which has no virtual IP.
-    fn of_services(services: &[Service]) -> Self {
+    fn of_services(services: &[PlannedService]) -> Self {
         let mut by_network: FxHashMap<&str, (Addresses, FxHashSet<u32>)> = FxHashMap::default();
         let mut deployed = FxHashMap::default();
 
@@ -156,7 +156,11 @@ impl AddressUsage {
 }
 
 /// Returns the address usage of each overlay network that a service of the stack is attached to.
-pub(super) fn addresses(services: &[Service], specs: &Specs, cluster: &Cluster) -> Vec<Addresses> {
+pub(super) fn addresses(
+    services: &[PlannedService],
+    specs: &Specs,
+    cluster: &Cluster,
+) -> Vec<Addresses> {
     let stack = services.iter().filter(|it| it.key.is_some()).map(|it| it.spec);
     let mut networks = AddressUsage::of_services(services).around(stack, specs, cluster);
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::cluster::Cluster;
 use crate::plan::Plan;
-use crate::plan::service::Service;
+use crate::plan::service::PlannedService;
 use crate::swarm::spec::{Mode, ServiceSpec};
 
 /// The number of services up to which a plan is small, so that fixes are tried for every service.
@@ -22,20 +22,21 @@ const ROLLOUT_FACTOR: usize = 4;
 const MIN_FIXED_SERVICES: usize = 3;
 
 /// Returns the number of nodes plus the number of tasks.
-pub(super) fn size(cluster: &Cluster, services: &[Service]) -> usize {
+pub(super) fn size(cluster: &Cluster, services: &[PlannedService]) -> usize {
     cluster.nodes.len() + services.iter().map(|it| it.tasks.len()).sum::<usize>()
 }
 
 /// Returns the maximum number of services to try fixes for. The limit applies separately to
 /// services with pending tasks and to services with a stuck update.
-pub(super) fn max_fixed_services(cluster: &Cluster, services: &[Service]) -> usize {
+pub(super) fn max_fixed_services(cluster: &Cluster, services: &[PlannedService]) -> usize {
     let size = size(cluster, services);
     if services.len() <= SMALL_PLAN_SERVICES && size <= SMALL_PLAN_SIZE {
         return services.len();
     }
 
-    let replaces =
-        |service: &Service| service.change.as_ref().is_some_and(|change| change.replaced > 0);
+    let replaces = |service: &PlannedService| {
+        service.change.as_ref().is_some_and(|change| change.replaced > 0)
+    };
     let times = if services.iter().any(replaces) { ROLLOUT_FACTOR } else { 1 };
     (FIX_BUDGET / ((size + SERVICE_COST * services.len()) * times)).max(MIN_FIXED_SERVICES)
 }

@@ -1,7 +1,7 @@
 //! Computes how many more replicas of a service fit, and which resource runs out first.
 
 use crate::plan::Addresses;
-use crate::plan::service::Service;
+use crate::plan::service::PlannedService;
 use crate::scheduler::{Demand, NodeState, Room, Schedule, Scheduled};
 use crate::swarm::spec::Mode;
 
@@ -36,7 +36,7 @@ pub enum Bottleneck {
 
 /// Returns the capacity of each replicated service of the stack.
 pub(super) fn capacities(
-    services: &[Service],
+    services: &[PlannedService],
     schedule: &Schedule,
     addresses: &[Addresses],
 ) -> Vec<Capacity> {
@@ -54,7 +54,7 @@ pub(super) fn capacities(
 /// networks. `index` is its position in the plan.
 fn capacity(
     index: usize,
-    service: &Service,
+    service: &PlannedService,
     schedule: &Schedule,
     addresses: &[Addresses],
 ) -> Option<Capacity> {

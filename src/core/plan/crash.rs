@@ -1,7 +1,7 @@
 //! Simulates an update whose new version crashes.
 
 use crate::cluster::TaskState;
-use crate::plan::service::Service;
+use crate::plan::service::PlannedService;
 use crate::rollout::{Behaviour, Containers, Fault, FaultKind, Timeline, UpdateState};
 use crate::scheduler::TieBreaker;
 use crate::sentence::Sentence;
@@ -30,7 +30,7 @@ impl Crash {
 /// before or after it begins the rollback, so this tries both and reports the lower availability.
 pub(super) fn crash(
     old: &[&ServiceSpec],
-    service: &Service,
+    service: &PlannedService,
     simulate: impl Fn(TieBreaker) -> Timeline,
 ) -> Crash {
     let usual = crashed(old, service.name, &simulate(TieBreaker::ByName));

@@ -9,9 +9,9 @@ use crate::cluster::running::activity::is_desired;
 use crate::cluster::{self, Cluster, TaskState};
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::existing::{self, ExistingService};
-use crate::plan::service::{Service, is_pending, is_running};
+use crate::plan::service::{PlannedService, is_pending, is_running};
 use crate::rollout::{
-    self, Containers, Effect, Left, RolloutSummary, Scenario, SlotOrNode, Timeline,
+    self, Containers, EffectOnTasks, Left, RolloutSummary, Scenario, SlotOrNode, Timeline,
 };
 use crate::scheduler::{Options, Task, TaskDisposition, TieBreaker};
 use crate::swarm::facts::{JobRun, SpecFacts};
@@ -66,7 +66,7 @@ pub fn refusal(wanted: &ServiceSpec, cluster: &Cluster) -> Option<&'static str> 
 /// Returns whether deploying `wanted` replaces every task that the cluster lists for it.
 pub fn replaces_all_tasks(wanted: &ServiceSpec, cluster: &Cluster) -> bool {
     let existing = existing_services(&[wanted], cluster, SpecFacts::NONE).remove(&wanted.name);
-    existing.is_some_and(|it| it.refused.is_none() && it.effect == Effect::Replace)
+    existing.is_some_and(|it| it.refused.is_none() && it.effect == EffectOnTasks::Replace)
 }
 
 /// Returns how many random orders to simulate for `size` nodes and tasks.
@@ -126,7 +126,7 @@ impl DeployInput<'_> {
 
     /// Returns the number of nodes, existing tasks and requested replicas.
     fn size(&self) -> usize {
-        let count = |task: &cluster::Task| usize::try_from(task.count).unwrap_or(usize::MAX);
+        let count = |task: &cluster::ListedTask| usize::try_from(task.count).unwrap_or(usize::MAX);
         let tasks = self.cluster.tasks.iter().flatten().map(count);
         let replicas = self.wanted.iter().map(|spec| match &spec.mode {
             Mode::Replicated(mode) => mode.replicas.unwrap_or(1) as usize,
@@ -153,10 +153,10 @@ impl DeployInput<'_> {
             _ if self.conditions.facts.of(spec).job_run == Some(JobRun::Current) => false,
             // Every deploy runs a job again, even if its spec is unchanged.
             _ if spec.mode.is_job() => tasks.next().is_some(),
-            Effect::Keep => false,
-            Effect::Replace => tasks.next().is_some(),
+            EffectOnTasks::Keep => false,
+            EffectOnTasks::Replace => tasks.next().is_some(),
             // Only the placement changed, so a task is replaced only if its node no longer matches.
-            Effect::KeepWhereAllowed => {
+            EffectOnTasks::KeepWhereAllowed => {
                 let constraints = constraints_of(spec);
                 tasks
                     .filter_map(|task| self.cluster.nodes.get(task.node_index?))
@@ -174,7 +174,7 @@ impl DeployInput<'_> {
     /// only a sample: a set flag is certain, but an unset one proves nothing.
     pub(super) fn simulate_random_orders(
         &self,
-        services: &mut [Service],
+        services: &mut [PlannedService],
         size: usize,
     ) -> Vec<Timeline> {
         let containers = self.containers();
@@ -277,7 +277,7 @@ fn needs_update(service: &ExistingService, spec: &ServiceSpec) -> bool {
 /// Counts the running tasks of a service on each node, and its pending tasks under `None`.
 ///
 /// Slots are interchangeable, so two placements with the same counts are equivalent.
-fn tasks_per_node(service: &Service) -> BTreeMap<Option<u32>, usize> {
+fn tasks_per_node(service: &PlannedService) -> BTreeMap<Option<u32>, usize> {
     let mut counts: BTreeMap<Option<u32>, usize> = BTreeMap::new();
     for task in service.tasks.iter().filter(|task| is_running(task) || is_pending(task)) {
         let node = if is_running(task) { task.node } else { None };
@@ -288,10 +288,14 @@ fn tasks_per_node(service: &Service) -> BTreeMap<Option<u32>, usize> {
 
 /// Replaces the tasks of each service with those that it has at the end of `timeline`, the simulated rollout. `cluster`
 /// is the swarm before the deploy.
-pub(super) fn apply_timeline(services: &mut [Service], timeline: &Timeline, cluster: &Cluster) {
+pub(super) fn apply_timeline(
+    services: &mut [PlannedService],
+    timeline: &Timeline,
+    cluster: &Cluster,
+) {
     let initial_tasks = initial_tasks(timeline);
     // The tasks that Swarm had already told to stop must not count as replaced by the deploy.
-    let mut discarded: FxHashMap<&str, Vec<&cluster::Task>> = FxHashMap::default();
+    let mut discarded: FxHashMap<&str, Vec<&cluster::ListedTask>> = FxHashMap::default();
     for task in cluster.tasks.iter().flatten().filter(|it| !is_desired(it.desired)) {
         discarded.entry(&task.service.value).or_default().push(task);
     }
@@ -326,7 +330,7 @@ struct InitialTask {
 
 impl InitialTask {
     /// Whether an entry of the cluster's task list can describe this task, which has the given `place`.
-    fn is_listed_as(&self, listed: &cluster::Task, place: SlotOrNode) -> bool {
+    fn is_listed_as(&self, listed: &cluster::ListedTask, place: SlotOrNode) -> bool {
         let has_same_slot = match place {
             SlotOrNode::Slot(slot) => listed.slot.is_none_or(|it| it == slot),
             SlotOrNode::Node(_) => true,
@@ -367,7 +371,7 @@ fn final_tasks(
     summary: &RolloutSummary,
     timeline: &Timeline,
     initial: &[InitialTask],
-    mut discarded: Vec<&cluster::Task>,
+    mut discarded: Vec<&cluster::ListedTask>,
     cluster: &Cluster,
 ) -> Vec<Task> {
     let new_task = |place, node, fate| {

@@ -10,7 +10,7 @@ use crate::plan::diff::Keyed;
 
 /// The effect of changing a field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Effect {
+pub enum FieldEffect {
     /// The change applies immediately and does not affect tasks.
     InPlace,
     /// Tasks are added or removed. The others keep running.
@@ -49,15 +49,15 @@ pub struct Row {
     pub field: &'static str,
     /// The field's name in a stack file.
     pub name: &'static str,
-    pub effect: Effect,
+    pub effect: FieldEffect,
     pub unit: Unit,
 }
 
-const fn row(field: &'static str, name: &'static str, effect: Effect, unit: Unit) -> Row {
+const fn row(field: &'static str, name: &'static str, effect: FieldEffect, unit: Unit) -> Row {
     Row { field, name, effect, unit }
 }
 
-use Effect::{Ignored, InPlace, Refused, Restart, Scale, WhereAllowed};
+use FieldEffect::{Ignored, InPlace, Refused, Restart, Scale, WhereAllowed};
 use Unit::{Bytes, Content, Cpus, Duration, Mode, Plain};
 
 /// The table for services.
@@ -224,7 +224,7 @@ pub fn keyed(field: &str) -> Option<Keyed> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Effect, SERVICE, find};
+    use super::{FieldEffect, SERVICE, find};
     use crate::rollout;
     use crate::swarm::spec::ServiceSpec;
     use serde_json::{Value, json};
@@ -300,9 +300,9 @@ mod tests {
             let new = spec(changed(path));
             assert_ne!(old, new, "{path} is not in the spec");
             let expected = match rollout::effect(&old, &new) {
-                rollout::Effect::Replace => &[Effect::Restart][..],
-                rollout::Effect::KeepWhereAllowed => &[Effect::WhereAllowed],
-                rollout::Effect::Keep => &[Effect::InPlace, Effect::Scale],
+                rollout::EffectOnTasks::Replace => &[FieldEffect::Restart][..],
+                rollout::EffectOnTasks::KeepWhereAllowed => &[FieldEffect::WhereAllowed],
+                rollout::EffectOnTasks::Keep => &[FieldEffect::InPlace, FieldEffect::Scale],
             };
             assert!(expected.contains(&row.effect), "{path}: {:?}", row.effect);
         }

@@ -2,10 +2,10 @@
 //! to a spec, such as IDs and image digests, do not count as changes.
 
 use crate::cluster::running::{RunningService, RunningTask, Tasks};
-use crate::cluster::{Cluster, Service as Running};
+use crate::cluster::{Cluster, ListedService};
 use crate::plan::diff::revealed;
 use crate::plan::stored_spec::{as_replaced, as_stored};
-use crate::rollout::{self, Effect, Scenario, effect};
+use crate::rollout::{self, EffectOnTasks, Scenario, effect};
 use crate::swarm::facts::ServiceFacts;
 use crate::swarm::spec::{Mode, Resources, ServiceSpec, TaskSpec};
 
@@ -15,7 +15,7 @@ pub(super) struct ExistingService {
     /// The spec that its tasks were created from. Differences that do not affect tasks are removed.
     pub(super) spec: ServiceSpec,
     /// The effect of the deploy on its tasks.
-    pub(super) effect: Effect,
+    pub(super) effect: EffectOnTasks,
     /// The tasks that are still on an older version because the last update did not finish.
     pub(super) outdated: Vec<OutdatedTasks>,
     /// The stack file keys whose values change.
@@ -31,7 +31,7 @@ impl ExistingService {
     ///
     /// The result says whether Swarm replaces the tasks, which keys of the stack file have changed, and whether the
     /// manager refuses the update. `facts` has what the new spec can't express, such as an unresolved digest.
-    pub(super) fn new(running: &Running, new: &ServiceSpec, facts: &ServiceFacts) -> Self {
+    pub(super) fn new(running: &ListedService, new: &ServiceSpec, facts: &ServiceFacts) -> Self {
         // Neither the fields that an inventory's short form omits nor the values that a snapshot has hashed
         // should count as changes.
         let old = if running.is_short {
@@ -52,14 +52,14 @@ impl ExistingService {
         // one. Otherwise it is the new one, so that the simulation keeps them too, but with the old `mode`, which holds
         // the number of replicas before the deploy.
         let spec = match effect {
-            Effect::Replace => old,
+            EffectOnTasks::Replace => old,
             // Keep the old placement, so that the simulation replaces the tasks whose nodes no longer match.
-            Effect::KeepWhereAllowed => {
+            EffectOnTasks::KeepWhereAllowed => {
                 let mut spec = ServiceSpec { mode: old.mode, ..new.clone() };
                 spec.task_template.placement = old.task_template.placement;
                 spec
             }
-            Effect::Keep => ServiceSpec { mode: old.mode, ..new.clone() },
+            EffectOnTasks::Keep => ServiceSpec { mode: old.mode, ..new.clone() },
         };
 
         Self { spec, effect, outdated: Vec::new(), fields, is_short: running.is_short, refused }
@@ -67,7 +67,8 @@ impl ExistingService {
 
     /// Whether the deploy may replace any task of the service.
     pub(super) fn may_replace_tasks(&self) -> bool {
-        self.effect != Effect::Keep || self.outdated.iter().any(|it| it.effect != Effect::Keep)
+        self.effect != EffectOnTasks::Keep
+            || self.outdated.iter().any(|it| it.effect != EffectOnTasks::Keep)
     }
 }
 
@@ -168,7 +169,7 @@ pub(super) struct OutdatedTasks {
     /// The spec of these tasks, normalized for comparison with the new spec.
     pub(super) spec: ServiceSpec,
     /// The effect of the deploy on these tasks.
-    pub(super) effect: Effect,
+    pub(super) effect: EffectOnTasks,
     tasks: Vec<RunningTask>,
 }
 
@@ -202,14 +203,14 @@ pub(super) fn compare_template(
     template: &TaskSpec,
     new: &ServiceSpec,
 ) -> ExistingService {
-    let earlier = Running { spec: running.made_from(template), ..Running::default() };
+    let earlier = ListedService { spec: running.made_from(template), ..ListedService::default() };
     ExistingService::new(&earlier, new, &ServiceFacts::default())
 }
 
 impl OutdatedTasks {
     /// Returns how many of these tasks the deploy is certain to replace.
     pub(super) fn replaced(&self) -> usize {
-        if self.effect == Effect::Replace { self.tasks.len() } else { 0 }
+        if self.effect == EffectOnTasks::Replace { self.tasks.len() } else { 0 }
     }
 
     /// Finds these outdated tasks among those with which a simulated rollout starts, and pairs the index of each with
@@ -237,8 +238,8 @@ impl OutdatedTasks {
 #[cfg(test)]
 mod tests {
     use super::ExistingService;
-    use crate::cluster::Service as Running;
-    use crate::rollout::Effect;
+    use crate::cluster::ListedService;
+    use crate::rollout::EffectOnTasks;
     use crate::swarm::facts::ServiceFacts;
     use crate::swarm::spec::ServiceSpec;
     use serde_json::{Value, json};
@@ -284,22 +285,30 @@ mod tests {
             "EndpointSpec": { "Mode": "vip", "Ports": [{ "Protocol": "tcp", "TargetPort": 80,
                 "PublishedPort": 80, "PublishMode": "ingress" }] },
         });
-        let running = Running { spec: spec(running), ..Running::default() };
+        let running = ListedService { spec: spec(running), ..ListedService::default() };
         let before = ExistingService::new(&running, &spec(sent()), &ServiceFacts::default());
-        assert_eq!((before.effect, before.fields.as_slice()), (Effect::Keep, &[][..]));
+        assert_eq!((before.effect, before.fields.as_slice()), (EffectOnTasks::Keep, &[][..]));
         assert_eq!(before.spec.task_template, spec(sent()).task_template);
     }
 
     #[test]
     fn reports_the_key_that_replaces_tasks() {
         let changes = [
-            (json!({ "ContainerSpec": { "Image": "nginx:1.28" } }), Effect::Replace, "image"),
+            (
+                json!({ "ContainerSpec": { "Image": "nginx:1.28" } }),
+                EffectOnTasks::Replace,
+                "image",
+            ),
             (
                 json!({ "ContainerSpec": { "Image": "nginx:1.27", "Env": ["A=2"] } }),
-                Effect::Replace,
+                EffectOnTasks::Replace,
                 "environment",
             ),
-            (json!({ "Placement": { "MaxReplicas": 1 } }), Effect::KeepWhereAllowed, "placement"),
+            (
+                json!({ "Placement": { "MaxReplicas": 1 } }),
+                EffectOnTasks::KeepWhereAllowed,
+                "placement",
+            ),
         ];
         for (change, effect, field) in changes {
             let mut new = sent();
@@ -313,7 +322,7 @@ mod tests {
             if field == "image" {
                 new["TaskTemplate"]["ContainerSpec"]["Env"] = json!(["A=1"]);
             }
-            let running = Running { spec: spec(sent()), ..Running::default() };
+            let running = ListedService { spec: spec(sent()), ..ListedService::default() };
             let before = ExistingService::new(&running, &spec(new), &ServiceFacts::default());
             assert_eq!((before.effect, before.fields), (effect, vec![field]));
         }
@@ -325,21 +334,22 @@ mod tests {
         new["Labels"]["traefik.enable"] = "true".into();
         new["Mode"]["Replicated"]["Replicas"] = 5.into();
         new["UpdateConfig"] = json!({ "Parallelism": 2 });
-        let running = Running { spec: spec(sent()), ..Running::default() };
+        let running = ListedService { spec: spec(sent()), ..ListedService::default() };
         let before = ExistingService::new(&running, &spec(new), &ServiceFacts::default());
-        assert_eq!((before.effect, before.fields), (Effect::Keep, vec!["replicas"]));
+        assert_eq!((before.effect, before.fields), (EffectOnTasks::Keep, vec!["replicas"]));
     }
 
     #[test]
     fn partial_service_is_compared_only_by_its_given_fields() {
         let given = json!({ "TaskTemplate": { "ContainerSpec": { "Image": "nginx:1.26" } } });
-        let running = Running { spec: spec(given), is_short: true, ..Running::default() };
+        let running =
+            ListedService { spec: spec(given), is_short: true, ..ListedService::default() };
         let before = ExistingService::new(&running, &spec(sent()), &ServiceFacts::default());
-        assert_eq!((before.effect, before.fields), (Effect::Replace, vec!["image"]));
-        let running = Running { is_short: true, ..Running::default() };
+        assert_eq!((before.effect, before.fields), (EffectOnTasks::Replace, vec!["image"]));
+        let running = ListedService { is_short: true, ..ListedService::default() };
         assert_eq!(
             ExistingService::new(&running, &spec(sent()), &ServiceFacts::default()).effect,
-            Effect::Keep
+            EffectOnTasks::Keep
         );
     }
 
@@ -347,7 +357,7 @@ mod tests {
     fn changing_the_mode_is_refused() {
         let mut new = sent();
         new["Mode"] = json!({ "Global": {} });
-        let running = Running { spec: spec(sent()), ..Running::default() };
+        let running = ListedService { spec: spec(sent()), ..ListedService::default() };
         let refused = ExistingService::new(&running, &spec(new), &ServiceFacts::default()).refused;
         assert_eq!(refused, Some("service mode change is not allowed"));
     }

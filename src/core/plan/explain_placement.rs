@@ -3,7 +3,7 @@
 
 use crate::cluster::Node;
 use crate::plan::pending::{self, Reason};
-use crate::plan::service::{Service, is_running};
+use crate::plan::service::{PlannedService, is_running};
 use crate::scheduler::TaskDisposition;
 use crate::scheduler::{FILTERS, Preference, Room, Schedule, Scheduled, UnmetNodeRequirement};
 use crate::swarm::spec::Mode;
@@ -43,7 +43,7 @@ pub struct Spread {
 
 /// Explains the placement of the service at index `place`. Returns `None` if it is not part of the
 /// stack or its update is rejected.
-pub(super) fn of(place: usize, service: &Service, schedule: &Schedule) -> Option<Why> {
+pub(super) fn of(place: usize, service: &PlannedService, schedule: &Schedule) -> Option<Why> {
     if service.key.is_none() || service.is_refused() {
         return None;
     }
@@ -53,7 +53,7 @@ pub(super) fn of(place: usize, service: &Service, schedule: &Schedule) -> Option
 }
 
 /// Explains the placement of a service: which nodes are excluded or full, and how its tasks spread.
-fn why(service: &Service, schedule: &Schedule, scheduled: &Scheduled) -> Why {
+fn why(service: &PlannedService, schedule: &Schedule, scheduled: &Scheduled) -> Why {
     let mut why = exclusions(schedule, scheduled);
 
     let mut full: Vec<Room> = Vec::new();
@@ -131,7 +131,7 @@ fn count_lack(
 
 /// Returns how the tasks of a service spread over each of its placement preferences.
 fn spread(
-    service: &Service,
+    service: &PlannedService,
     schedule: &Schedule,
     scheduled: &Scheduled,
     candidates: &[u32],

@@ -6,7 +6,7 @@
 use crate::cluster::{Cluster, NodeStatus};
 use crate::plan::OneShot;
 use crate::plan::assumptions::TaskConditions;
-use crate::plan::service::{Service, is_running};
+use crate::plan::service::{PlannedService, is_running};
 use crate::plan::{Plan, Policy, Quorum, load};
 use crate::scheduler::{Next, NodeLossSimulator, Options, PendingCause, Waiting};
 use crate::sentence::Sentence;
@@ -187,7 +187,7 @@ impl Plan<'_> {
 
     /// Whether the tasks of a service have ended before any failure, so that they are on no node.
     #[doc(hidden)]
-    pub fn has_finished(&self, service: &Service) -> bool {
+    pub fn has_finished(&self, service: &PlannedService) -> bool {
         service.running() > 0 && has_finished(service, &self.services, self.facts)
     }
 
@@ -201,7 +201,7 @@ impl Plan<'_> {
 /// Simulates node losses on the cluster as it is after the deploy.
 pub(super) struct FailureSimulator<'t, 'a> {
     settled: &'t Cluster,
-    services: &'t [Service<'a>],
+    services: &'t [PlannedService<'a>],
     quorum: &'t Quorum,
     conditions: TaskConditions<'t>,
     standing: NodeLossSimulator<'t>,
@@ -221,8 +221,12 @@ pub(super) struct LossFacts {
 
 impl LossFacts {
     /// Returns the facts about each service.
-    pub(super) fn of_all(services: &[Service], facts: &SpecFacts, cluster: &Cluster) -> Vec<Self> {
-        let of = |service: &Service| Self {
+    pub(super) fn of_all(
+        services: &[PlannedService],
+        facts: &SpecFacts,
+        cluster: &Cluster,
+    ) -> Vec<Self> {
+        let of = |service: &PlannedService| Self {
             has_finished: has_finished(service, services, facts),
             left_behind: node_local_storage(service.spec, &cluster.facts.shared_paths),
         };
@@ -231,7 +235,7 @@ impl LossFacts {
 }
 
 /// Whether the tasks of a `service` have ended before a node fails, as those of a migration have.
-fn has_finished(service: &Service, services: &[Service], facts: &SpecFacts) -> bool {
+fn has_finished(service: &PlannedService, services: &[PlannedService], facts: &SpecFacts) -> bool {
     match service.one_shot(services) {
         // The swarm can have a job that really runs.
         Some(OneShot::Job) => facts.of(service.spec).job_run == Some(JobRun::OfDeploy),
@@ -316,7 +320,7 @@ fn outcome(mode: &Mode, has_quorum: bool, kind: LossKind, next: Option<&Next>) -
 /// Returns the running tasks of each node, as pairs of service index and task index. A task that runs once has
 /// ended before a node fails.
 fn running_tasks_by_node(
-    services: &[Service],
+    services: &[PlannedService],
     facts: &[LossFacts],
     nodes: usize,
 ) -> Vec<Vec<(usize, usize)>> {
@@ -339,7 +343,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
     /// for each of the `services`.
     pub(super) fn new(
         settled: &'t Cluster,
-        services: &'t [Service<'a>],
+        services: &'t [PlannedService<'a>],
         facts: &'t [LossFacts],
         options: &'t Options,
         quorum: &'t Quorum,
@@ -356,7 +360,7 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             // This scheduler places the replacements of the lost tasks.
             standing: NodeLossSimulator::new(&specs, settled, options),
             tasks,
-            running: services.iter().map(Service::running).collect(),
+            running: services.iter().map(PlannedService::running).collect(),
             facts,
         }
     }

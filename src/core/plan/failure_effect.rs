@@ -10,7 +10,9 @@ use rustc_hash::FxHashSet;
 use crate::cluster::TaskState;
 use crate::cluster::running::shortfall::{constraints, matches};
 use crate::plan::needs::{self, KnownLinks, Links};
-use crate::plan::{Breach, DisplacedTask, Failure, Hit, Lost, Outcome, Plan, Service, reserves};
+use crate::plan::{
+    Breach, DisplacedTask, Failure, Hit, Lost, Outcome, Plan, PlannedService, reserves,
+};
 use crate::scheduler::is_restarted;
 use crate::shared::Shared;
 use crate::swarm::local_data::node_local_storage;
@@ -76,7 +78,7 @@ pub struct GuessedPlacement {
 impl GuessedPlacement {
     /// Describes a service that runs on one node, if the plan could only guess which. The loss of any of its possible
     /// nodes might then hit it. Returns `None` if it has tasks on several nodes, or can only be where the plan has it.
-    fn of(service: &Service, plan: &Plan) -> Option<Self> {
+    fn of(service: &PlannedService, plan: &Plan) -> Option<Self> {
         let candidates = &service.why.as_ref()?.candidates;
         // For a constraint such as `node.hostname == ${DB_NODE}`, the simulation has assumed a value.
         let assumed = &plan.facts.of(service.spec).assumed_constraints;
@@ -111,14 +113,14 @@ impl GuessedPlacement {
 }
 
 /// Returns the CPUs, the memory and the number of generic resources that each task of a service reserves.
-fn reservations(service: &Service) -> [i64; 3] {
+fn reservations(service: &PlannedService) -> [i64; 3] {
     let reserved =
         service.spec.task_template.resources.as_ref().and_then(|it| it.reservations.as_ref());
     reserved.map_or([0; 3], |it| [it.nano_cpus, it.memory_bytes, it.generic_resources.len() as i64])
 }
 
 /// Whether a task of the service would fit on a node that runs nothing else.
-fn is_large_enough(node: u32, service: &Service, plan: &Plan) -> bool {
+fn is_large_enough(node: u32, service: &PlannedService, plan: &Plan) -> bool {
     let [cpus, memory, _] = reservations(service);
     let load = &plan.loads[node as usize];
     load.cpus.total.is_none_or(|it| it >= cpus) && load.memory.total.is_none_or(|it| it >= memory)
@@ -152,7 +154,7 @@ fn is_crowded_out(service: usize, rivals: &[usize], plan: &Plan, failure: &Failu
 }
 
 /// Returns the nodes that a service can run on if its `assumed` constraints get other values.
-fn nodes_for_any_value(service: &Service, assumed: &[String], plan: &Plan) -> Vec<u32> {
+fn nodes_for_any_value(service: &PlannedService, assumed: &[String], plan: &Plan) -> Vec<u32> {
     let known: Vec<_> =
         constraints(service.spec).iter().filter(|it| !assumed.contains(it)).cloned().collect();
     let labels =
@@ -378,7 +380,7 @@ fn has_only_closed_ports(plan: &Plan, failure: &Failure, hit: &Hit) -> bool {
 }
 
 /// Returns the ports that a service publishes in host mode.
-pub fn host_ports(service: &Service) -> BTreeSet<u32> {
+pub fn host_ports(service: &PlannedService) -> BTreeSet<u32> {
     let ports = service.spec.endpoint_spec.iter().flat_map(|it| &it.ports);
     ports
         .filter(|it| !it.is_ingress() && it.published_port > 0)

@@ -4,7 +4,7 @@ use crate::cluster::{Availability, Cluster, Node};
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::pending::Reason;
 use crate::plan::place;
-use crate::plan::service::Service;
+use crate::plan::service::PlannedService;
 use crate::scheduler::{EmptyCluster, FILTERS, Options, UnmetNodeRequirement};
 use crate::source::{Named, Spanned, ValueLocation};
 use crate::swarm::node::has_too_few_cpus;
@@ -87,7 +87,7 @@ impl<'a> PendingFixes<'a> {
 
     /// Returns the fixes that help a service with pending tasks, sorted by the number of tasks that each `leaves`
     /// pending. `reasons` say why the nodes refuse them.
-    pub(super) fn remedies(&self, service: &Service, reasons: &[Reason]) -> Vec<Remedy> {
+    pub(super) fn remedies(&self, service: &PlannedService, reasons: &[Reason]) -> Vec<Remedy> {
         let mut remedies: Vec<Remedy> = Vec::new();
         let before = service.waiting();
         remedies.extend(self.activate(service, reasons));
@@ -107,7 +107,7 @@ impl<'a> PendingFixes<'a> {
     }
 
     /// Whether the running tasks of a service would also fit with its new spec. An update can have stalled before them.
-    fn fit_after_update(&self, service: &Service) -> bool {
+    fn fit_after_update(&self, service: &PlannedService) -> bool {
         if service.change.is_none() {
             return true;
         }
@@ -140,7 +140,7 @@ impl<'a> PendingFixes<'a> {
         place::waiting(name, &wanted, empty, self.options, self.conditions)
     }
 
-    fn activate(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
+    fn activate(&self, service: &PlannedService, reasons: &[Reason]) -> Option<Remedy> {
         let nodes =
             nodes_that_lack(reasons, |it| matches!(it, UnmetNodeRequirement::Active { .. }));
         self.change_nodes(service, &nodes, |node| {
@@ -151,7 +151,7 @@ impl<'a> PendingFixes<'a> {
 
     /// Suggests labeling nodes that refuse the pending tasks only because of constraints such as
     /// `node.labels.disk == ssd`. Each of the `reasons` is a group of nodes that refuse them for the same causes.
-    fn add_labels(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
+    fn add_labels(&self, service: &PlannedService, reasons: &[Reason]) -> Option<Remedy> {
         let missing_label = |requirement: &UnmetNodeRequirement| match requirement {
             UnmetNodeRequirement::Constraint { text } => label(text),
             _ => None,
@@ -182,7 +182,7 @@ impl<'a> PendingFixes<'a> {
     /// `nodes` with the best result, and the number of tasks that stay pending. Returns `None` if `nodes` is empty.
     fn change_nodes(
         &self,
-        service: &Service,
+        service: &PlannedService,
         nodes: &[u32],
         change: impl Fn(&mut Node),
     ) -> Option<(Vec<u32>, usize)> {
@@ -207,7 +207,7 @@ impl<'a> PendingFixes<'a> {
     }
 
     /// Suggests the largest CPU or memory reservation with which all tasks fit.
-    fn lower_reservations(&self, service: &Service, reasons: &[Reason]) -> Vec<Remedy> {
+    fn lower_reservations(&self, service: &PlannedService, reasons: &[Reason]) -> Vec<Remedy> {
         let resources = service.spec.task_template.resources.as_ref();
         let Some(reserved) = resources.and_then(|it| it.reservations.as_ref()) else {
             return Vec::new();
@@ -236,7 +236,7 @@ impl<'a> PendingFixes<'a> {
     /// no more tasks of other services stay pending. `set` writes the amount to the CPU or memory reservation.
     fn largest_reservation(
         &self,
-        service: &Service,
+        service: &PlannedService,
         now: i64,
         step: i64,
         set: impl Fn(&mut Reservations, i64),
@@ -255,7 +255,7 @@ impl<'a> PendingFixes<'a> {
 
     /// Suggests the lowest `max_replicas_per_node` that leaves the fewest tasks pending. Returns `None` if no node
     /// refuses a task because of that limit.
-    fn raise_max_replicas(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
+    fn raise_max_replicas(&self, service: &PlannedService, reasons: &[Reason]) -> Option<Remedy> {
         /// How many higher limits are tried. Each one places the whole stack again.
         const MAX_INCREASE: u64 = 8;
 
@@ -287,7 +287,7 @@ impl<'a> PendingFixes<'a> {
     /// Returns the smallest number of copies that leaves the fewest tasks pending, or `None` if no node is worth
     /// copying. In the result, `like` is the index of the copied node, and `leaves` is the number of tasks that stay
     /// pending.
-    fn add_nodes(&self, service: &Service, reasons: &[Reason]) -> Option<Remedy> {
+    fn add_nodes(&self, service: &PlannedService, reasons: &[Reason]) -> Option<Remedy> {
         // A filter that `changes` depends on the node's tasks, as free memory does. An empty copy can pass it.
         let is_full =
             |reason: &&Reason| reason.refusals.iter().all(|it| FILTERS[it.filter].changes);
@@ -318,7 +318,7 @@ impl<'a> PendingFixes<'a> {
 }
 
 /// Suggests lowering the replicas to the number that runs. This fix needs no simulation.
-pub(super) fn fewer_replicas(service: &Service) -> Option<Remedy> {
+pub(super) fn fewer_replicas(service: &PlannedService) -> Option<Remedy> {
     let is_own = service.key.is_some() && matches!(service.spec.mode, Mode::Replicated(_));
     let now = service.wanted();
     let most = service.running() as u64;

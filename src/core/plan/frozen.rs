@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::cluster::TaskState;
-use crate::plan::{Plan, Service, Update};
+use crate::plan::{Plan, PlannedService, Update};
 use crate::rollout::{DeadEnd, Left, RolloutSummary, Stuck};
 
 /// Returns a new copy of a value on each call.
@@ -23,7 +23,7 @@ impl<'a> FrozenPlan<'a> {
     }
 
     /// Returns a copy that has only the updates of the services that are `wanted`.
-    pub fn thaw_with_updates_of(&self, wanted: impl Fn(&Service) -> bool) -> Plan<'a> {
+    pub fn thaw_with_updates_of(&self, wanted: impl Fn(&PlannedService) -> bool) -> Plan<'a> {
         let plan = (self.without_updates)();
         let updates = self.updates.iter().filter(|(service, _)| wanted(&plan.services[*service]));
         Plan { updates: updates.map(|(_, update)| update()).collect(), ..plan }

@@ -8,7 +8,7 @@ use crate::cluster::{Cluster, TaskState};
 use crate::plan::moved::{allowed_nodes, may_run_on, split_at_update};
 use crate::swarm::spec::ServiceSpec;
 use crate::value::constraint::{self, Key, Operator};
-use crate::watch::Task;
+use crate::watch::WatchedTask;
 
 /// Ports in host mode that close on some nodes, and open on others. No list is empty.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,7 +69,7 @@ impl HostPortMove {
     pub fn observed(
         service: &RunningService,
         started: &str,
-        tasks: &[Task],
+        tasks: &[WatchedTask],
         cluster: &Cluster,
     ) -> Option<Self> {
         let ports = kept_ports(service.previous.as_ref().unwrap_or(&service.spec), &service.spec)?;

@@ -2,7 +2,7 @@
 
 use crate::cluster::TaskState;
 use crate::plan::assumptions::TaskConditions;
-use crate::plan::service::Service;
+use crate::plan::service::PlannedService;
 use crate::rollout::{Behaviour, Containers, Fault, FaultKind, RolloutEventKind, Settled};
 use crate::swarm::spec::Mode;
 
@@ -26,7 +26,7 @@ const MAX_TASKS: u64 = 2_000;
 
 /// Simulates each job of the stack while all other services are running.
 pub(super) fn jobs(
-    services: &[Service],
+    services: &[PlannedService],
     settled: &Settled,
     conditions: TaskConditions,
 ) -> Vec<Job> {
@@ -42,7 +42,7 @@ pub(super) fn jobs(
 /// when its tasks find no node.
 fn simulate_job(
     index: usize,
-    service: &Service,
+    service: &PlannedService,
     settled: &Settled,
     conditions: TaskConditions,
 ) -> Option<Job> {

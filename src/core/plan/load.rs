@@ -1,7 +1,7 @@
 //! Sums the reservations and limits of the tasks on each node.
 
 use crate::cluster::{Amount, Cluster, Node};
-use crate::plan::service::{Service, is_running};
+use crate::plan::service::{PlannedService, is_running};
 use crate::scheduler::{Demand, Options};
 
 /// The reservations and limits of the tasks on one node.
@@ -37,7 +37,11 @@ impl Share {
 }
 
 /// Returns for each node what its running tasks reserve, and the sum of their limits.
-pub(super) fn loads(cluster: &Cluster, services: &[Service], options: &Options) -> Vec<Load> {
+pub(super) fn loads(
+    cluster: &Cluster,
+    services: &[PlannedService],
+    options: &Options,
+) -> Vec<Load> {
     let mut loads: Vec<Load> = cluster.nodes.iter().map(|it| empty(it)).collect();
     for service in services {
         let demand = Demand::of(service.spec, &options.networks);

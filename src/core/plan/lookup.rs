@@ -1,7 +1,7 @@
 //! Looks up the results for one service. All lists are sorted by service index, so lookups use
 //! binary search.
 
-use crate::plan::{DisplacedTask, Failure, Hit, Job, Pending, Plan, Service, Update};
+use crate::plan::{DisplacedTask, Failure, Hit, Job, Pending, Plan, PlannedService, Update};
 
 impl<'a> Plan<'a> {
     /// Returns the full name of the service with this index as a report prints it, such as `shop_web-{{ zone }}`.
@@ -9,8 +9,8 @@ impl<'a> Plan<'a> {
         self.facts.shown_name(self.services[service].name)
     }
 
-    /// Returns [`Service::short_name`] as a report prints it.
-    pub fn shown_short_name(&self, service: &Service<'a>) -> &'a str {
+    /// Returns [`PlannedService::short_name`] as a report prints it.
+    pub fn shown_short_name(&self, service: &PlannedService<'a>) -> &'a str {
         self.facts.shown_key(service.name, service.short_name())
     }
 

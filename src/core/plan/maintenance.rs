@@ -9,7 +9,7 @@ use crate::plan::assumptions::TaskConditions;
 use crate::plan::failure::{FailureSimulator, LossFacts};
 use crate::plan::spreading::{self, UnevenUpdate};
 use crate::plan::{
-    DisplacedTask, Failure, Lost, Outcome, Plan, Quorum, Service, budget, is_running, place,
+    DisplacedTask, Failure, Lost, Outcome, Plan, PlannedService, Quorum, budget, is_running, place,
 };
 use crate::scheduler::{self, Options, TaskDisposition};
 use crate::swarm::spec::{Mode, ServiceSpec, Specs};
@@ -66,7 +66,7 @@ impl Plan<'_> {
     #[doc(hidden)]
     pub fn maintenance(
         &self,
-        can_spread: &dyn Fn(&Service, &[DisplacedTask]) -> bool,
+        can_spread: &dyn Fn(&PlannedService, &[DisplacedTask]) -> bool,
     ) -> Option<Maintenance> {
         // Each node is one step, and each step visits all nodes and tasks.
         let size = budget::size(self.cluster, &self.services);
@@ -163,7 +163,7 @@ fn forget_abandoned_data(drain: &mut Failure, without_data: &mut BTreeSet<Slot>)
     }
 }
 
-fn placement(service: &Service) -> TasksPerNode {
+fn placement(service: &PlannedService) -> TasksPerNode {
     let mut counts = TasksPerNode::new();
     for node in service.tasks.iter().filter(|it| is_running(it)).filter_map(|it| it.node) {
         *counts.entry(node).or_default() += 1;
@@ -179,7 +179,7 @@ fn crowding(placement: &TasksPerNode) -> usize {
 /// The swarm between two steps.
 #[derive(Clone)]
 struct Swarm<'a> {
-    services: Vec<Service<'a>>,
+    services: Vec<PlannedService<'a>>,
     loss_facts: &'a [LossFacts],
     /// The nodes with the tasks of `services`.
     settled: Cluster,
@@ -281,7 +281,7 @@ impl<'a> Swarm<'a> {
 
         // A service waits if it has pending tasks. A global one gains a task on any node, so it waits only if it has
         // none. A service that is meant to end, such as a migration, doesn't count.
-        let waits = |it: &Service| {
+        let waits = |it: &PlannedService| {
             (it.waiting() > 0 || it.running() == 0) && it.one_shot(&self.services).is_none()
         };
         let pairs = self.services.iter().zip(&active.services).enumerate();
@@ -357,7 +357,7 @@ impl<'a> Swarm<'a> {
 }
 
 /// Gives the running tasks of a service the nodes and fates that `moves` has for them.
-fn apply_moves(service: &mut Service, moves: &[DisplacedTask]) {
+fn apply_moves(service: &mut PlannedService, moves: &[DisplacedTask]) {
     let outcomes: BTreeMap<_, _> =
         moves.iter().map(|it| ((it.slot, Some(it.from)), &it.outcome)).collect();
 

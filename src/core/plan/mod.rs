@@ -94,13 +94,13 @@ pub use one_shot::OneShot;
 pub use order::Waits;
 pub use pending::{Pending, Reason, grouped};
 pub use policy::{Breach, Policy, Survive};
-pub use problem::{Cause, Problem};
+pub use problem::{Cause, PlanProblem};
 pub use quorum::Quorum;
-pub use service::{Change, Down, Service, is_pending, is_running};
+pub use service::{Down, PlannedService, ServiceChange, is_pending, is_running};
 pub use stacks::{DeployedStacks, can_compete, reserves};
 pub use subnet::subnet_size;
 pub use unhealthy::unhealthy_release;
-pub use update::{Happens, Step, Track, Update};
+pub use update::{Happens, TaskEvent, Track, Update};
 pub use what_if::{WhatIf, add_nodes};
 
 use crate::cluster::Cluster;
@@ -134,7 +134,7 @@ pub struct Plan<'a> {
     /// The facts that came with the specs.
     pub facts: &'a SpecFacts,
     /// The stack's services sorted by name, followed by the other services in the swarm.
-    pub services: Vec<Service<'a>>,
+    pub services: Vec<PlannedService<'a>>,
     /// The load on each node, in the order of the cluster's nodes.
     pub loads: Vec<Load>,
     /// The services that have pending tasks.
@@ -190,7 +190,7 @@ pub fn full<'a>(
     is_shown: &dyn Fn(&str) -> bool,
     watch: &dyn Fn(Progress),
 ) -> Plan<'a> {
-    watch(Progress { stage: Stage::Placing, done: 0, of: 0 });
+    watch(Progress { stage: PlanningStage::Placing, done: 0, of: 0 });
     let planner = Planner::new(request, stacks, search);
     let mut placed = planner.place();
     let mut plan = Plan { is_abridged: planner::is_too_large(&placed), ..Plan::empty(request) };
@@ -314,7 +314,7 @@ impl<'a> Plan<'a> {
 
     /// Returns the deployed global services that match no node, and so have no task.
     #[doc(hidden)]
-    pub fn without_node(&self) -> impl Iterator<Item = &Service<'_>> {
+    pub fn without_node(&self) -> impl Iterator<Item = &PlannedService<'_>> {
         let global = self.services.iter().filter(|it| matches!(it.spec.mode, Mode::Global(_)));
         global.filter(|it| {
             it.key.is_some() && it.wanted() == 0 && matching_nodes(it.spec, self.cluster) == 0
@@ -350,7 +350,7 @@ pub fn brief<'a>(
 /// The current stage of planning, and how many of its items are done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    pub stage: Stage,
+    pub stage: PlanningStage,
     pub done: usize,
     /// The total number of items, or 0 if it is unknown.
     pub of: usize,
@@ -358,7 +358,7 @@ pub struct Progress {
 
 /// The slow stages of planning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stage {
+pub enum PlanningStage {
     /// Placing the tasks.
     Placing,
     /// Simulating the update of each service.

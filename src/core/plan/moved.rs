@@ -8,7 +8,7 @@ use crate::cluster::{Cluster, TaskState};
 use crate::plan::local_volumes;
 use crate::swarm::spec::ServiceSpec;
 use crate::value::constraint::{self, Key, Operator};
-use crate::watch::Task;
+use crate::watch::WatchedTask;
 
 /// A task that runs on another node than the one that has its data.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,7 +29,7 @@ pub struct MovedTask {
 pub fn moved_tasks(
     service: &RunningService,
     started: &str,
-    tasks: &[Task],
+    tasks: &[WatchedTask],
     cluster: &Cluster,
 ) -> Vec<MovedTask> {
     let Some(volume) = kept_volume(service) else { return Vec::new() };
@@ -59,12 +59,12 @@ pub fn moved_tasks(
 pub(super) fn split_at_update<'a>(
     service: &RunningService,
     started: &str,
-    tasks: &'a [Task],
-) -> (BTreeMap<u64, &'a String>, Vec<&'a Task>) {
+    tasks: &'a [WatchedTask],
+) -> (BTreeMap<u64, &'a String>, Vec<&'a WatchedTask>) {
     // A task of a global service has no slot, and cannot change its node.
-    let is_placed_replica = |task: &Task| task.slot > 0 && !task.node.is_empty();
+    let is_placed_replica = |task: &WatchedTask| task.slot > 0 && !task.node.is_empty();
     let replicas = tasks.iter().filter(|it| it.service == service.id && is_placed_replica(it));
-    let (mut old, new): (Vec<&Task>, Vec<&Task>) =
+    let (mut old, new): (Vec<&WatchedTask>, Vec<&WatchedTask>) =
         replicas.partition(|it| it.created.as_str() < started);
 
     old.retain(|it| it.state != TaskState::Rejected);

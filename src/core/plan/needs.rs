@@ -6,7 +6,7 @@ use rustc_hash::FxHashMap;
 
 use crate::image::has_role;
 use crate::image::program::Role;
-use crate::plan::Service;
+use crate::plan::PlannedService;
 use crate::swarm::lifetime::{has_host, has_route};
 use crate::swarm::spec::ServiceSpec;
 
@@ -88,7 +88,7 @@ impl Proxy {
 
 /// Finds for each service which others it calls, which call it, and which reverse proxies forward requests to it.
 /// `known` has what the stack files and configs show about that.
-pub(super) fn links(services: &[Service], known: &KnownLinks) -> Vec<Links> {
+pub(super) fn links(services: &[PlannedService], known: &KnownLinks) -> Vec<Links> {
     let mut links = vec![Links::default(); services.len()];
     let names = DnsNames::of(services);
     // A service calls the others whose hostnames are in its variables, its command or its configs.
@@ -110,7 +110,7 @@ pub(super) fn links(services: &[Service], known: &KnownLinks) -> Vec<Links> {
         for (own, service) in
             links.iter_mut().zip(services).filter(|(_, it)| kind.is_asked_for_by(it.spec))
         {
-            let serves = |proxy: &Service| {
+            let serves = |proxy: &PlannedService| {
                 // A proxy can be limited to the labels of some services. Without an entry, it may read all.
                 let read = known.read_by_proxy.get(proxy.name);
                 may_share_network(service.spec, proxy.spec)
@@ -184,12 +184,12 @@ fn hosts_in_settings<'a>(
 
 /// The services that answer to each name.
 struct DnsNames<'p, 'a> {
-    services: &'p [Service<'a>],
+    services: &'p [PlannedService<'a>],
     owners: FxHashMap<&'a str, BTreeSet<usize>>,
 }
 
 impl<'p, 'a> DnsNames<'p, 'a> {
-    fn of(services: &'p [Service<'a>]) -> Self {
+    fn of(services: &'p [PlannedService<'a>]) -> Self {
         let mut owners: FxHashMap<_, BTreeSet<_>> = FxHashMap::default();
         for (index, service) in services.iter().enumerate() {
             let aliases = service.spec.task_template.networks.iter().flat_map(|it| &it.aliases);
@@ -208,7 +208,7 @@ impl<'p, 'a> DnsNames<'p, 'a> {
     }
 
     /// Returns the services that a `caller` means by a `host`. One in its own stack takes precedence.
-    fn resolve(&self, host: &str, caller: &Service) -> Vec<usize> {
+    fn resolve(&self, host: &str, caller: &PlannedService) -> Vec<usize> {
         let owners = self.owners.get(without_tasks(host)).into_iter().flatten().copied();
         let reachable = owners.filter(|it| may_share_network(caller.spec, self.services[*it].spec));
         let (own_stack, _) = stack_and_key(caller);
@@ -218,7 +218,7 @@ impl<'p, 'a> DnsNames<'p, 'a> {
     }
 }
 
-fn stack_and_key<'a>(service: &Service<'a>) -> (&'a str, &'a str) {
+fn stack_and_key<'a>(service: &PlannedService<'a>) -> (&'a str, &'a str) {
     let of_file =
         service.key.and_then(|key| Some((service.name.strip_suffix(key)?.strip_suffix('_')?, key)));
     of_file.or_else(|| service.name.split_once('_')).unwrap_or(("", service.name))

@@ -3,8 +3,10 @@
 use crate::plan::budget::max_fixed_services;
 use crate::plan::fix::{self, PendingFixes, Remedy};
 use crate::plan::place::PlacedServices;
-use crate::plan::service::{Service, is_pending, is_running};
-use crate::scheduler::{FILTERS, Refusal, Schedule, Scheduled, UnmetNodeRequirement, Verdict};
+use crate::plan::service::{PlannedService, is_pending, is_running};
+use crate::scheduler::{
+    FILTERS, NodeFit, NodeRejection, Schedule, Scheduled, UnmetNodeRequirement,
+};
 use crate::sentence::Sentence;
 use crate::swarm::spec::Mode;
 use rustc_hash::FxHashMap;
@@ -42,7 +44,7 @@ pub struct Reason {
     /// The indices of the nodes.
     pub nodes: Vec<u32>,
     /// All filters that reject these nodes. Swarm's message counts only the first.
-    pub refusals: Vec<Refusal>,
+    pub refusals: Vec<NodeRejection>,
 }
 
 /// Explains each service that has pending tasks. Also finds remedies if `fixes` is given.
@@ -72,7 +74,7 @@ pub(super) fn pending(
 }
 
 /// Explains the pending tasks of one service, or returns `None` if it has none.
-fn explain(index: usize, service: &Service, schedule: &Schedule) -> Option<Pending> {
+fn explain(index: usize, service: &PlannedService, schedule: &Schedule) -> Option<Pending> {
     let waiting: Vec<_> = service.tasks.iter().filter(|it| is_pending(it)).collect();
     if waiting.is_empty() {
         return None;
@@ -110,7 +112,7 @@ fn fix_order(found: &[Pending]) -> Vec<usize> {
 
 /// Returns why nodes reject the extra task of an update. For a global service, only the nodes that
 /// run it are checked.
-pub(super) fn of_next(schedule: &Schedule, service: &Service) -> Vec<Reason> {
+pub(super) fn of_next(schedule: &Schedule, service: &PlannedService) -> Vec<Reason> {
     let Some(scheduled) = schedule.service(service.name) else { return Vec::new() };
     let is_global = matches!(service.spec.mode, Mode::Global(_));
     let running = service.tasks.iter().filter(|it| is_global && is_running(it));
@@ -133,10 +135,10 @@ fn reasons(schedule: &Schedule, service: &Scheduled, nodes: &[u32]) -> Vec<Reaso
 }
 
 /// Groups nodes with identical refusals, in order of first appearance.
-pub fn grouped(verdicts: impl IntoIterator<Item = Verdict>) -> Vec<Reason> {
+pub fn grouped(verdicts: impl IntoIterator<Item = NodeFit>) -> Vec<Reason> {
     let mut reasons: Vec<Reason> = Vec::new();
-    let mut known: FxHashMap<Vec<Refusal>, usize> = FxHashMap::default();
-    for Verdict { node, refusals } in verdicts {
+    let mut known: FxHashMap<Vec<NodeRejection>, usize> = FxHashMap::default();
+    for NodeFit { node, refusals } in verdicts {
         if let Some(&at) = known.get(&refusals) {
             reasons[at].nodes.push(node);
         } else {

@@ -1,14 +1,14 @@
 //! Computes the final placement of all tasks, after removed tasks have released their resources.
 
 use crate::cluster::running::Shortfall;
-use crate::cluster::{Cluster, Service as Running, Task, TaskState};
+use crate::cluster::{Cluster, ListedService, ListedTask, TaskState};
 use crate::plan::DeployedStacks;
 use crate::plan::assumptions::TaskConditions;
 use crate::plan::budget;
 use crate::plan::deploy::{self, DeployInput, ExistingServices};
 use crate::plan::existing::OutdatedTasks;
-use crate::plan::service::{Change, Down, Service, is_pending, is_running};
-use crate::rollout::{Effect, Timeline};
+use crate::plan::service::{Down, PlannedService, ServiceChange, is_pending, is_running};
+use crate::rollout::{EffectOnTasks, Timeline};
 use crate::scheduler::{self, EmptyCluster, Options, Schedule, TaskDisposition};
 use crate::source::{Named, Spanned, ValueLocation};
 use crate::swarm::spec::ServiceSpec;
@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 
 /// The services with their final tasks, and the resulting cluster.
 pub(super) struct PlacedServices<'a> {
-    pub(super) services: Vec<Service<'a>>,
+    pub(super) services: Vec<PlannedService<'a>>,
     pub(super) settled: Cluster,
     /// The deployed services that were already running.
     pub(super) existing: ExistingServices,
@@ -40,7 +40,7 @@ impl PlacedServices<'_> {
 
     /// Returns the number of pending tasks of a service.
     pub(super) fn waiting(&self, name: &str) -> usize {
-        self.services.iter().find(|it| it.name == name).map_or(0, Service::waiting)
+        self.services.iter().find(|it| it.name == name).map_or(0, PlannedService::waiting)
     }
 }
 
@@ -136,7 +136,10 @@ pub(super) fn waiting(
     let deploy = DeployInput { wanted: &wanted, existing: &existing, cluster, options, conditions };
     let (services, _) = final_tasks(&specs_by_name(&wanted, cluster), &deploy, &first);
     let (own, others): (Vec<_>, Vec<_>) = services.into_iter().partition(|it| it.name == name);
-    (own.iter().map(Service::waiting).sum(), others.iter().map(Service::waiting).sum())
+    (
+        own.iter().map(PlannedService::waiting).sum(),
+        others.iter().map(PlannedService::waiting).sum(),
+    )
 }
 
 /// Simulates a deploy, and returns the index of each service whose tasks stay pending, with their
@@ -146,8 +149,9 @@ pub(super) fn blocked_tasks(deploy: &DeployInput) -> Vec<(usize, usize)> {
     let first = conditions.trial.schedule(wanted, cluster, options);
     let (services, _) = final_tasks(&specs_by_name(wanted, cluster), deploy, &first);
 
-    let blocked =
-        |it: &Service| if it.spec.mode.is_job() && it.running() > 0 { 0 } else { it.waiting() };
+    let blocked = |it: &PlannedService| {
+        if it.spec.mode.is_job() && it.running() > 0 { 0 } else { it.waiting() }
+    };
     let counts = services.iter().take(wanted.len()).map(blocked);
     counts.enumerate().filter(|&(_, tasks)| tasks > 0).collect()
 }
@@ -184,10 +188,13 @@ fn final_tasks<'a>(
     specs: &BTreeMap<&str, &'a ServiceSpec>,
     deploy: &DeployInput,
     first: &Schedule,
-) -> (Vec<Service<'a>>, Option<Timeline>) {
+) -> (Vec<PlannedService<'a>>, Option<Timeline>) {
     let DeployInput { existing, cluster, options, .. } = *deploy;
-    let mut services: Vec<Service<'a>> =
-        first.services.iter().filter_map(|it| Some(Service::of(it, specs.get(it.name)?))).collect();
+    let mut services: Vec<PlannedService<'a>> = first
+        .services
+        .iter()
+        .filter_map(|it| Some(PlannedService::of(it, specs.get(it.name)?)))
+        .collect();
 
     for service in &mut services {
         // For a service that already runs, record what the deploy changes in it.
@@ -218,11 +225,15 @@ fn final_tasks<'a>(
 }
 
 /// Returns what the deploy changes in the service `name`, or `None` if it does not update it.
-fn expected_change(name: &str, existing: &ExistingServices, cluster: &Cluster) -> Option<Change> {
+fn expected_change(
+    name: &str,
+    existing: &ExistingServices,
+    cluster: &Cluster,
+) -> Option<ServiceChange> {
     let before = existing.get(name)?;
-    let may_resume = || before.effect == Effect::Keep && !knows_versions(cluster, name);
+    let may_resume = || before.effect == EffectOnTasks::Keep && !knows_versions(cluster, name);
 
-    Some(Change {
+    Some(ServiceChange {
         fields: before.fields.clone(),
         image: before.spec.task_template.container_spec.image.clone(),
         // A lower bound. The rollout simulation sets the exact number.
@@ -233,7 +244,7 @@ fn expected_change(name: &str, existing: &ExistingServices, cluster: &Cluster) -
 }
 
 /// Whether some task leaves its node while another is pending.
-fn may_free_room_for_pending(services: &[Service]) -> bool {
+fn may_free_room_for_pending(services: &[PlannedService]) -> bool {
     let mut tasks = services.iter().flat_map(|service| &service.tasks);
     tasks.any(|task| matches!(task.fate, TaskDisposition::Removed | TaskDisposition::Leaving))
         && services.iter().any(|service| service.waiting() > 0)
@@ -247,7 +258,7 @@ fn knows_versions(cluster: &Cluster, service: &str) -> bool {
 
 /// Returns the shortfall of a service that the deploy leaves alone but that is not fully running.
 /// Services with pending tasks are skipped, because they are reported separately.
-fn current_shortfall(service: &Service, cluster: &Cluster) -> Option<Down> {
+fn current_shortfall(service: &PlannedService, cluster: &Cluster) -> Option<Down> {
     let is_kept = service.change.as_ref().is_some_and(|it| it.replaced == 0);
     let running = cluster.running.as_ref()?.service(service.name)?;
     if !is_kept || service.spec.mode.is_job() || service.waiting() > 0 {
@@ -271,7 +282,7 @@ fn stalled_specs<'b>(
         let updated = assigned().filter(|it| it.is_current).count();
         let Some((name, before)) = existing.get_key_value(&course.service) else { continue };
         let is_mostly_old = updated * 2 < assigned().count();
-        if before.effect == Effect::Replace && is_mostly_old {
+        if before.effect == EffectOnTasks::Replace && is_mostly_old {
             old.insert(name.as_str(), &before.spec);
         }
     }
@@ -290,7 +301,7 @@ fn specs_by_name<'a>(
 
 /// Assigns pending tasks to the nodes that they get in the `second` schedule, which ran after the tasks that the deploy
 /// removes had released their resources.
-fn apply_second_schedule(services: &mut [Service], second: &Schedule) {
+fn apply_second_schedule(services: &mut [PlannedService], second: &Schedule) {
     for (service, later) in services.iter_mut().zip(&second.services) {
         let mut found: FxHashMap<_, _> = FxHashMap::default();
         for task in later.tasks.iter().filter(|it| it.fate == TaskDisposition::Placed) {
@@ -314,7 +325,7 @@ pub(super) fn varies(
     cluster: &Cluster,
     options: &Options,
     conditions: TaskConditions,
-    services: &mut [Service],
+    services: &mut [PlannedService],
 ) {
     let schedule = EmptyCluster::new(cluster).replay(wanted, options, conditions.trial).finish();
     let varies = scheduler::varies(wanted, cluster, options, &schedule);
@@ -327,13 +338,16 @@ pub(super) fn varies(
 ///
 /// `old` overrides the specs of services whose tasks are still on the previous version.
 pub(super) fn settled_cluster(
-    services: &[Service],
+    services: &[PlannedService],
     cluster: &Cluster,
     old: &BTreeMap<&str, &ServiceSpec>,
 ) -> Cluster {
-    let running = |service: &Service| {
+    let running = |service: &PlannedService| {
         let spec = old.get(service.name).copied().unwrap_or(service.spec).clone();
-        Named { name: unspanned(service.name), value: Running { spec, ..Running::default() } }
+        Named {
+            name: unspanned(service.name),
+            value: ListedService { spec, ..ListedService::default() },
+        }
     };
 
     Cluster {
@@ -351,9 +365,9 @@ pub(super) fn settled_cluster(
 ///
 /// Later simulations, such as the loss of a node, start from these. Pending tasks are left out, because scheduling
 /// the services again recreates them.
-pub(super) fn settled_tasks(services: &[Service], cluster: &Cluster) -> Vec<Task> {
+pub(super) fn settled_tasks(services: &[PlannedService], cluster: &Cluster) -> Vec<ListedTask> {
     let names: FxHashSet<&str> = services.iter().map(|it| it.name).collect();
-    let mut tasks: Vec<Task> = Vec::new();
+    let mut tasks: Vec<ListedTask> = Vec::new();
     for task in cluster.tasks.iter().flatten() {
         // Ended tasks determine whether a slot is restarted, and tasks of unknown services still
         // add to the load of their node.
@@ -374,7 +388,7 @@ pub(super) fn settled_tasks(services: &[Service], cluster: &Cluster) -> Vec<Task
                 // Removed and replaced tasks are gone, and the ended ones were copied above.
                 _ => continue,
             };
-            tasks.push(Task {
+            tasks.push(ListedTask {
                 service: unspanned(service.name),
                 node: Spanned::default(),
                 node_index: Some(node as usize),

@@ -6,8 +6,8 @@ use crate::plan::failure::{self, FailureSimulator, LossFacts};
 use crate::plan::fix::PendingFixes;
 use crate::plan::place::{self, PlacedServices};
 use crate::plan::{
-    DeployedStacks, Plan, Progress, Request, Stage, address, capacity, explain_placement, job,
-    load, order, pending, rejected, update_simulation,
+    DeployedStacks, Plan, PlanningStage, Progress, Request, address, capacity, explain_placement,
+    job, load, order, pending, rejected, update_simulation,
 };
 use crate::rollout::Settled;
 use crate::scheduler::{EmptyCluster, Options, PlacementSearch};
@@ -194,7 +194,7 @@ impl<'p, 'a> Planner<'p, 'a> {
         );
         let of = candidates.len();
         for (done, lost) in candidates.into_iter().enumerate() {
-            watch(Progress { stage: Stage::Losses, done, of });
+            watch(Progress { stage: PlanningStage::Losses, done, of });
             plan.failures.push(simulator.lose(lost));
         }
 

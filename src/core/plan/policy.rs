@@ -1,7 +1,7 @@
 //! Checks a plan against availability requirements: failures to survive and minimum task counts.
 
 use crate::cluster::Cluster;
-use crate::plan::service::Service;
+use crate::plan::service::PlannedService;
 use crate::plan::{Failure, Lost, Update};
 use std::collections::BTreeMap;
 
@@ -47,7 +47,7 @@ pub enum Breach {
 
 impl Policy {
     /// Returns the minimum number of tasks of a service if `running` is below it.
-    fn missed_minimum(&self, service: &Service, running: u64) -> Option<u64> {
+    fn missed_minimum(&self, service: &PlannedService, running: u64) -> Option<u64> {
         let by_name = self.min_available.get(service.name);
         let wanted = *by_name.or_else(|| self.min_available.get(service.key?))?;
         (running < wanted).then_some(wanted)
@@ -129,7 +129,7 @@ impl Survive {
 pub(super) fn breaches(
     policy: &Policy,
     cluster: &Cluster,
-    services: &[Service],
+    services: &[PlannedService],
     failures: &[Failure],
     updates: &[Update],
 ) -> Vec<Breach> {

@@ -3,7 +3,7 @@
 //! The verdicts and exit codes of `plan` and `diff` come from here, and the rules of `check` must
 //! agree with them.
 
-use crate::plan::{Plan, Service, Update};
+use crate::plan::{Plan, PlannedService, Update};
 
 /// The kind of a problem, ordered from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,7 +48,7 @@ impl Cause {
 
 /// A problem with a deploy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Problem {
+pub struct PlanProblem {
     pub cause: Cause,
     /// An index into the plan's services, updates or addresses, depending on the cause. Otherwise
     /// 0.
@@ -60,10 +60,10 @@ impl Plan<'_> {
     ///
     /// The exit codes of `plan` and `diff` follow from this list. It also has risks that don't fail the deploy,
     /// such as an unlucky order of the services. [`Cause::is_fatal`] tells them apart.
-    pub fn problems(&self) -> Vec<Problem> {
+    pub fn problems(&self) -> Vec<PlanProblem> {
         let mut found = Vec::new();
         // The index is that of the service, update or network, and 0 for the plan as a whole.
-        let mut add = |cause: Cause, index: usize| found.push(Problem { cause, at: index });
+        let mut add = |cause: Cause, index: usize| found.push(PlanProblem { cause, at: index });
 
         if !self.quorum.is_kept() {
             add(Cause::NoQuorum, 0);
@@ -108,7 +108,7 @@ impl Plan<'_> {
     }
 
     /// Returns the first reason why the service at `index` does not run as wanted.
-    fn problem_of_service(&self, index: usize, service: &Service) -> Option<Cause> {
+    fn problem_of_service(&self, index: usize, service: &PlannedService) -> Option<Cause> {
         if service.is_refused() {
             Some(Cause::Refused)
         } else if service.is_rejected(self.facts) {
@@ -143,6 +143,6 @@ impl Plan<'_> {
 
     /// Whether an update waits forever although the service has all of its tasks.
     fn is_stuck(&self, it: &Update) -> bool {
-        it.never_ends() && self.services.get(it.service).map_or(0, Service::missing) == 0
+        it.never_ends() && self.services.get(it.service).map_or(0, PlannedService::missing) == 0
     }
 }

@@ -1,7 +1,7 @@
 //! Detects tasks that are scheduled on a node that then refuses to create their container.
 
 use crate::cluster::Cluster;
-use crate::plan::service::{Service, is_running};
+use crate::plan::service::{PlannedService, is_running};
 use crate::scheduler::TaskDisposition;
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::node::{Rejection, has_too_few_cpus, rejection};
@@ -13,7 +13,7 @@ const CPU: i64 = 1_000_000_000;
 const NO_SUCH_IMAGE: &str = "No such image";
 
 /// Records the reason if every eligible node would reject the new tasks of a service of the stack.
-pub(super) fn record(service: &mut Service, cluster: &Cluster, facts: &SpecFacts) {
+pub(super) fn record(service: &mut PlannedService, cluster: &Cluster, facts: &SpecFacts) {
     if !starts_tasks(service) {
         return;
     }
@@ -31,7 +31,7 @@ pub(super) fn record(service: &mut Service, cluster: &Cluster, facts: &SpecFacts
 
 /// Checks whether the CPU limit exceeds the CPUs of every eligible node. The scheduler ignores
 /// limits, but it avoids nodes after repeated failures, so one node that is large enough suffices.
-fn cpus(service: &Service, cluster: &Cluster) -> Option<Rejection> {
+fn cpus(service: &PlannedService, cluster: &Cluster) -> Option<Rejection> {
     let used = || service.tasks.iter().filter(|it| is_running(it)).filter_map(|it| it.node);
     let nodes = service.why.as_ref().map(|it| it.candidates.clone());
     let nodes = nodes.unwrap_or_else(|| used().collect());
@@ -44,12 +44,12 @@ fn cpus(service: &Service, cluster: &Cluster) -> Option<Rejection> {
 }
 
 /// Returns whether the deploy gives new tasks of the service to nodes.
-fn starts_tasks(service: &Service) -> bool {
+fn starts_tasks(service: &PlannedService) -> bool {
     let has_new_task = service.tasks.iter().any(|it| it.fate == TaskDisposition::Placed);
     service.key.is_some() && !service.is_refused() && has_new_task
 }
 
-impl Service<'_> {
+impl PlannedService<'_> {
     /// Returns whether the new tasks need an image that the registry does not have.
     pub fn lacks_image(&self, facts: &SpecFacts) -> bool {
         let is_recorded = self.message.as_deref() == Some(NO_SUCH_IMAGE);

@@ -10,7 +10,7 @@ use rustc_hash::FxHashSet;
 
 /// A service and the final placement of its tasks.
 #[derive(Clone, Debug)]
-pub struct Service<'a> {
+pub struct PlannedService<'a> {
     /// The service's full name in the swarm.
     pub name: &'a str,
     /// The service's key in the stack file, or `None` if it is not part of the stack.
@@ -25,7 +25,7 @@ pub struct Service<'a> {
     /// The number of replicas that are omitted from `tasks` because the plan is too large.
     pub beyond: u64,
     /// The changes that the deploy makes, or `None` if the service is new or not part of the stack.
-    pub change: Option<Change>,
+    pub change: Option<ServiceChange>,
     /// Set if the deploy leaves the tasks unchanged but some of them are not running now.
     pub down: Option<Down>,
     /// The reasons for the placement. `None` outside the stack and in abridged plans.
@@ -45,7 +45,7 @@ pub struct Down {
 
 /// The changes that a deploy makes to a running service.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Change {
+pub struct ServiceChange {
     /// The stack file keys whose values change. Service labels and update settings are omitted,
     /// because they do not affect tasks.
     pub fields: Vec<&'static str>,
@@ -60,7 +60,7 @@ pub struct Change {
     pub refused: Option<&'static str>,
 }
 
-impl<'a> Service<'a> {
+impl<'a> PlannedService<'a> {
     /// Returns Swarm's message for the pending tasks that are not bound to a node.
     pub fn sentence(&self) -> Option<&Sentence> {
         self.message.as_ref().map(Sentence::of)

@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 
 use crate::cluster::Cluster;
 use crate::cluster::running::shortfall::{constraints, takes_global_task};
-use crate::plan::{Service, is_pending, is_running};
+use crate::plan::{PlannedService, is_pending, is_running};
 use crate::scheduler::{self, Options};
 use crate::swarm::spec::{Mode, ReplicatedMode, ServiceSpec};
 
@@ -39,7 +39,7 @@ struct NodeLoad {
 /// `forced` has the indexes of the services to check. `settled` has the nodes with the tasks of all `services`.
 pub(super) fn uneven_updates(
     forced: &[usize],
-    services: &[Service],
+    services: &[PlannedService],
     settled: &Cluster,
     options: &Options,
 ) -> Vec<UnevenUpdate> {
@@ -68,14 +68,14 @@ pub(super) fn uneven_updates(
 }
 
 /// Whether the old tasks of a service still run while Swarm places their replacements, and it has several.
-pub(super) fn counts_old_tasks(service: &Service) -> bool {
+pub(super) fn counts_old_tasks(service: &PlannedService) -> bool {
     service.spec.starts_first()
         && matches!(service.spec.mode, Mode::Replicated(_))
         && service.wanted() > 1
 }
 
 fn tasks_per_node<'a>(
-    services: impl Iterator<Item = &'a Service<'a>>,
+    services: impl Iterator<Item = &'a PlannedService<'a>>,
     cluster: &Cluster,
 ) -> Vec<usize> {
     let mut counts = vec![0; cluster.nodes.len()];
@@ -131,7 +131,7 @@ fn may_stay_uneven(mut loads: Vec<NodeLoad>, parallelism: u64) -> bool {
 /// nodes.
 fn with_scaling(
     scaled: &[(usize, ServiceSpec)],
-    services: &[Service],
+    services: &[PlannedService],
     settled: &Cluster,
     options: &Options,
 ) -> Vec<UnevenUpdate> {

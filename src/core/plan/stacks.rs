@@ -3,7 +3,7 @@
 use rustc_hash::FxHashSet;
 
 use crate::cluster::Cluster;
-use crate::plan::{Breach, INGRESS, Plan, Service, is_pending};
+use crate::plan::{Breach, INGRESS, Plan, PlannedService, is_pending};
 use crate::scheduler::{self, Demand, DeployPosition, NetworkDrivers, Options};
 use crate::swarm::facts::SpecFacts;
 use crate::swarm::spec::{ServiceSpec, Specs};
@@ -68,7 +68,7 @@ impl Plan<'_> {
     #[doc(hidden)]
     pub fn keep(&mut self, names: &FxHashSet<&str>) {
         // Only the services of the deploy have a key in a stack file.
-        let is_hidden = |it: &Service| it.key.is_some() && !names.contains(it.name);
+        let is_hidden = |it: &PlannedService| it.key.is_some() && !names.contains(it.name);
         let hidden: Vec<bool> = self.services.iter().map(is_hidden).collect();
         if !hidden.contains(&true) {
             return;
@@ -113,7 +113,7 @@ impl Plan<'_> {
 }
 
 /// Turns a deployed service into one that only takes room.
-fn clear_results(service: &mut Service) {
+fn clear_results(service: &mut PlannedService) {
     service.tasks.retain(|it| !is_pending(it));
     service.key = None;
     service.message = None;

@@ -241,12 +241,12 @@ fn is_same_image(old: &str, new: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::as_stored;
-    use crate::rollout::{Effect, effect};
+    use crate::rollout::{EffectOnTasks, effect};
     use crate::swarm::spec::ServiceSpec;
     use serde_json::{Value, json};
 
     /// Returns the effect of changing the task template from `old` to `new`.
-    fn update(old: &Value, new: &Value) -> Effect {
+    fn update(old: &Value, new: &Value) -> EffectOnTasks {
         let spec = |task: &Value| -> ServiceSpec {
             serde_json::from_value(json!({ "TaskTemplate": task })).expect("a spec")
         };
@@ -266,7 +266,7 @@ mod tests {
             json!({ "ContainerSpec": { "StopGracePeriod": 10_000_000_000_i64 } }),
         ];
         for it in explicit_defaults {
-            assert_eq!(update(&json!({}), &it), Effect::Replace, "{it}");
+            assert_eq!(update(&json!({}), &it), EffectOnTasks::Replace, "{it}");
         }
     }
 
@@ -283,10 +283,10 @@ mod tests {
             edit(&mut ports);
             effect(&as_stored(&spec(&ports), &new), &as_stored(&new, &new))
         };
-        assert_eq!(change(13, |it| it.swap(0, 1)), Effect::Keep);
-        assert_eq!(change(12, |it| it.swap(0, 1)), Effect::Replace);
-        assert_eq!(change(13, |it| it.swap(1, 2)), Effect::Replace);
-        assert_eq!(change(13, |it| it[0]["TargetPort"] = 99.into()), Effect::Replace);
+        assert_eq!(change(13, |it| it.swap(0, 1)), EffectOnTasks::Keep);
+        assert_eq!(change(12, |it| it.swap(0, 1)), EffectOnTasks::Replace);
+        assert_eq!(change(13, |it| it.swap(1, 2)), EffectOnTasks::Replace);
+        assert_eq!(change(13, |it| it[0]["TargetPort"] = 99.into()), EffectOnTasks::Replace);
     }
 
     #[test]
@@ -296,11 +296,11 @@ mod tests {
             mount["Consistency"] = more.clone();
             json!({ "ContainerSpec": { "Mounts": [mount] } })
         };
-        assert_eq!(update(&mount(&"".into()), &mount(&"cached".into())), Effect::Keep);
+        assert_eq!(update(&mount(&"".into()), &mount(&"cached".into())), EffectOnTasks::Keep);
         let isolation = json!({ "ContainerSpec": { "Isolation": "none" } });
         assert_eq!(
             update(&json!({ "ContainerSpec": { "Isolation": "default" } }), &isolation),
-            Effect::Keep
+            EffectOnTasks::Keep
         );
     }
 }

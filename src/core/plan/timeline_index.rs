@@ -1,7 +1,7 @@
 //! Indexes a timeline by service, to avoid scanning all events for each service.
 
 use crate::cluster::TaskState;
-use crate::plan::{Happens, Step, Track};
+use crate::plan::{Happens, TaskEvent, Track};
 use crate::rollout::{Event, RolloutEventKind, RolloutSummary, SlotOrNode, Timeline};
 use rustc_hash::FxHashSet;
 use std::collections::BTreeMap;
@@ -54,7 +54,7 @@ impl<'t> TimelineIndex<'t> {
     ///
     /// `running` is the initial number of running tasks, and each step records the number after it. `State` and
     /// `Wanted` events have a task's actual or desired state before and after the change.
-    pub(super) fn steps(&self, service: &str, running: u64) -> Vec<Step> {
+    pub(super) fn steps(&self, service: &str, running: u64) -> Vec<TaskEvent> {
         let Some(history) = self.services.get(service) else { return Vec::new() };
         let mut steps = Vec::new();
         let mut running_tasks: FxHashSet<u32> = history.initially_running.iter().copied().collect();
@@ -87,7 +87,7 @@ impl<'t> TimelineIndex<'t> {
                 }
                 Happens::Stops | Happens::Made => {}
             }
-            steps.push(Step { at: event.at, place: task.place, what, running });
+            steps.push(TaskEvent { at: event.at, place: task.place, what, running });
         }
         steps
     }

@@ -24,7 +24,7 @@ pub struct Update {
     pub course: RolloutSummary,
     pub dead_ends: Vec<DeadEnd>,
     /// The events of the tasks, in chronological order.
-    pub steps: Vec<Step>,
+    pub steps: Vec<TaskEvent>,
     /// The intervals in which tasks ran, for each slot or node.
     pub tracks: Vec<Track>,
     /// The result if the new version crashes after one second.
@@ -109,7 +109,7 @@ impl Update {
 
 /// An event of one task during an update.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Step {
+pub struct TaskEvent {
     /// Milliseconds from the start.
     pub at: u64,
     pub place: SlotOrNode,
@@ -118,7 +118,7 @@ pub struct Step {
     pub running: u64,
 }
 
-/// The kind of a [`Step`].
+/// The kind of a [`TaskEvent`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Happens {
     /// The old task is asked to stop.

@@ -4,7 +4,7 @@ use crate::cluster::Cluster;
 use crate::plan::deploy::DeployInput;
 use crate::plan::fix::{self, CPU_STEP, Fix, MEMORY_STEP, Remedy};
 use crate::plan::pending::Reason;
-use crate::plan::service::Service;
+use crate::plan::service::PlannedService;
 use crate::plan::update::Update;
 use crate::plan::{place, update_simulation};
 use crate::rollout::DeadEndKind;
@@ -26,7 +26,11 @@ pub(super) struct UpdateRemedies {
 ///
 /// For example, a `start-first` update waits forever if no node has room for the extra task. Stopping the old
 /// task first, reserving less or adding a node can each resolve that.
-pub(super) fn remedies(service: &Service, stuck: &Update, deploy: &DeployInput) -> UpdateRemedies {
+pub(super) fn remedies(
+    service: &PlannedService,
+    stuck: &Update,
+    deploy: &DeployInput,
+) -> UpdateRemedies {
     let empty = EmptyCluster::for_services(deploy.cluster, deploy.wanted, deploy.options);
     let fixes = UpdateFixes { service, deploy, empty };
     let is_stuck_on = |kind| stuck.dead_ends.iter().any(|it| it.kind == kind);
@@ -61,7 +65,7 @@ pub(super) fn remedies(service: &Service, stuck: &Update, deploy: &DeployInput) 
 
 /// Tries fixes for a stuck update by simulating it again with each of them.
 struct UpdateFixes<'b, 'a> {
-    service: &'b Service<'a>,
+    service: &'b PlannedService<'a>,
     deploy: &'b DeployInput<'b>,
     empty: EmptyCluster<'b>,
 }

@@ -10,12 +10,12 @@ use crate::plan::deploy::{DeployInput, random_order_count};
 use crate::plan::existing::ExistingService;
 use crate::plan::pending;
 use crate::plan::place::PlacedServices;
-use crate::plan::service::Service;
+use crate::plan::service::PlannedService;
 use crate::plan::timeline_index::TimelineIndex;
 use crate::plan::update::Update;
 use crate::plan::update_fixes::{self, UpdateRemedies};
-use crate::plan::{Progress, Stage};
-use crate::rollout::{Containers, Effect, RolloutSummary, Settled, Timeline};
+use crate::plan::{PlanningStage, Progress};
+use crate::rollout::{Containers, EffectOnTasks, RolloutSummary, Settled, Timeline};
 use crate::scheduler::{Schedule, TieBreaker};
 use crate::swarm::spec::ServiceSpec;
 
@@ -53,7 +53,7 @@ pub(super) fn updates(
     let mut updates = Vec::new();
 
     for (index, service) in placed.services.iter().enumerate() {
-        watch(Progress { stage: Stage::Updates, done: index, of: placed.services.len() });
+        watch(Progress { stage: PlanningStage::Updates, done: index, of: placed.services.len() });
         // Only the services of the deploy have a key in a stack file.
         let is_deployed = service.key.is_some() && !service.is_refused();
         let can_be_updated = is_deployed && !service.spec.mode.is_job();
@@ -86,7 +86,7 @@ pub(super) fn updates(
 /// Returns the updates that the deploy makes, in the default order and without crash simulations.
 pub(super) fn of_deploy(placed: &PlacedServices) -> Vec<Update> {
     let Some(usual) = placed.timeline.as_ref().map(TimelineIndex::new) else { return Vec::new() };
-    let is_updated = |it: &Service| {
+    let is_updated = |it: &PlannedService| {
         let is_running = placed.existing.contains_key(it.name) && !it.is_refused();
         it.key.is_some() && is_running && !it.spec.mode.is_job()
     };
@@ -113,7 +113,7 @@ struct UpdateSimulator<'p> {
 
 impl UpdateSimulator<'_> {
     /// Returns the update that the deploy makes to a service, or `None` if it replaces no task.
-    fn deployed_update(&self, index: usize, service: &Service) -> Option<Update> {
+    fn deployed_update(&self, index: usize, service: &PlannedService) -> Option<Update> {
         let existing = self.placed.existing.get(service.name)?;
         let (usual, others) = self.timelines.split_first()?;
         let worse = worst_order(usual.course(service.name)?, others, |it| it.course(service.name));
@@ -124,7 +124,7 @@ impl UpdateSimulator<'_> {
 
     /// Simulates a future update that replaces all tasks of a service, and returns it in the order of tasks that
     /// leaves the fewest running. `index` is the position of the service in the plan.
-    fn future_update(&self, index: usize, service: &Service) -> Option<Update> {
+    fn future_update(&self, index: usize, service: &PlannedService) -> Option<Update> {
         // Without running tasks there is nothing to replace, and with too many the simulation would be slow.
         if !(1..=MAX_TASKS).contains(&service.running()) {
             return None;
@@ -158,21 +158,21 @@ impl UpdateSimulator<'_> {
     /// spec. `tasks` counts the tasks in the deploy's timeline.
     fn crash_in_deploy(
         &self,
-        service: &Service,
+        service: &PlannedService,
         existing: &ExistingService,
         tasks: usize,
     ) -> Crash {
         let deploy = self.deploy;
         // An outdated task is `kept` if the deploy returns to its version.
         let (kept, replaced): (Vec<_>, Vec<_>) =
-            existing.outdated.iter().partition(|it| it.effect == Effect::Keep);
+            existing.outdated.iter().partition(|it| it.effect == EffectOnTasks::Keep);
         let outdated = replaced.iter().map(|it| &it.spec);
         if tasks > MAX_TASKS || !kept.is_empty() {
             // Too large to simulate, or running tasks of the new version show that it works.
             return Crash::default();
         }
 
-        if existing.effect != Effect::Replace {
+        if existing.effect != EffectOnTasks::Replace {
             // The deploy brings no new version, but may resume an unfinished update. Let the image that it already has
             // crash.
             let image = &service.spec.task_template.container_spec.image;
@@ -201,14 +201,14 @@ impl UpdateSimulator<'_> {
     }
 
     /// Simulates a future update whose version crashes, while all other services stay unchanged.
-    fn crash_alone(&self, service: &Service) -> Crash {
+    fn crash_alone(&self, service: &PlannedService) -> Crash {
         let spec = with_next_image(service.spec);
         let containers = crashing(self.containers(service), service.name, NEXT_IMAGE);
         let simulate = |choice| self.settled.crash(&spec, containers.clone(), choice);
         crash(&[service.spec], service, simulate)
     }
 
-    fn containers(&self, service: &Service) -> Containers {
+    fn containers(&self, service: &PlannedService) -> Containers {
         let usual = self.deploy.conditions.usual(service.spec);
         Containers { usual, ..Containers::default() }
     }

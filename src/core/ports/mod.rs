@@ -1,7 +1,7 @@
 //! Computes which ports must be open between nodes, and from clients to published services. The
 //! `output` module formats the result and generates firewall rules.
 
-use crate::cluster::firewall::{Firewall, Peer, Policy, Ports, Transport};
+use crate::cluster::firewall::{Firewall, FirewallAction, Peer, Ports, Transport};
 use crate::cluster::{Cluster, Node};
 use crate::scheduler::{Schedule, TaskDisposition};
 use crate::source::Named;
@@ -311,7 +311,7 @@ fn closed(row: &Row, cluster: &Cluster) -> Vec<Closed> {
 
 /// Whether `firewall` opens `ports` to a source that is not a node of the swarm.
 pub fn lets_clients_in(firewall: &Firewall, ports: &Ports, cluster: &Cluster) -> bool {
-    if firewall.default.value == Policy::Allow {
+    if firewall.default.value == FirewallAction::Allow {
         return true;
     }
 

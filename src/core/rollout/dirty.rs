@@ -8,7 +8,7 @@ use crate::value::constraint::{self, Constraint};
 
 /// The effect of a new spec on the tasks of an older one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Effect {
+pub enum EffectOnTasks {
     /// All tasks keep running.
     Keep,
     /// A task keeps running if its node meets the new constraints. Swarm then ignores changes to
@@ -19,7 +19,7 @@ pub enum Effect {
 
 /// Returns the effect of an update on running tasks. Changing only the replicas, the service labels
 /// or the update config replaces no task.
-pub fn effect(old: &ServiceSpec, new: &ServiceSpec) -> Effect {
+pub fn effect(old: &ServiceSpec, new: &ServiceSpec) -> EffectOnTasks {
     let mut before = old.task_template.clone();
     let after = &new.task_template;
     // If only the placement differs in the template, Swarm keeps each task whose node meets the new constraints. It
@@ -27,15 +27,15 @@ pub fn effect(old: &ServiceSpec, new: &ServiceSpec) -> Effect {
     if before.placement != after.placement {
         before.placement.clone_from(&after.placement);
         if before == *after {
-            return Effect::KeepWhereAllowed;
+            return EffectOnTasks::KeepWhereAllowed;
         }
-        return Effect::Replace;
+        return EffectOnTasks::Replace;
     }
 
     if before != *after || old.endpoint_spec != new.endpoint_spec {
-        return Effect::Replace;
+        return EffectOnTasks::Replace;
     }
-    Effect::Keep
+    EffectOnTasks::Keep
 }
 
 impl RolloutRun<'_> {
@@ -51,9 +51,9 @@ impl RolloutRun<'_> {
         let versions = &self.state.versions;
         let compare = || effect(versions[old as usize].spec, versions[version as usize].spec);
         match *self.effects.entry((old, version)).or_insert_with(compare) {
-            Effect::Keep => false,
-            Effect::KeepWhereAllowed => !self.allows(node, version),
-            Effect::Replace => true,
+            EffectOnTasks::Keep => false,
+            EffectOnTasks::KeepWhereAllowed => !self.allows(node, version),
+            EffectOnTasks::Replace => true,
         }
     }
 

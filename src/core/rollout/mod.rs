@@ -46,9 +46,9 @@ mod updater;
 pub use crate::cluster::update_state::UpdateState;
 pub use container::{Behaviour, Containers, Fault, FaultKind};
 pub use dead_end::{DeadEnd, DeadEndKind, PATIENCE, dead_ends};
-pub use dirty::{Effect, effect};
+pub use dirty::{EffectOnTasks, effect};
 pub use run::{MOST_TASKS, play, play_by, play_on};
-pub use scenario::{Action, Older, Scenario, Start, Step, listed, running};
+pub use scenario::{Action, Older, Scenario, ScenarioAction, Start, listed, running};
 pub use settled::Settled;
 pub use timeline::{
     Event, Left, RolloutEventKind, RolloutSummary, SlotOrNode, Status, Stuck, TaskName, Timeline,

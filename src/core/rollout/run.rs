@@ -2,10 +2,10 @@
 
 use crate::cluster::Cluster;
 use crate::rollout::clock::Timer;
-use crate::rollout::dirty::Effect;
+use crate::rollout::dirty::EffectOnTasks;
 use crate::rollout::reaper::Reaper;
 use crate::rollout::restart::RestartSupervisor;
-use crate::rollout::scenario::{Action, Older, Scenario, Step};
+use crate::rollout::scenario::{Action, Older, Scenario, ScenarioAction};
 use crate::rollout::scheduling::SchedulerQueue;
 use crate::rollout::state::{Notification, RolloutState};
 use crate::rollout::task::{RolloutService, RolloutTask};
@@ -38,7 +38,8 @@ pub fn play_by(scenario: &Scenario, choice: TieBreaker) -> Timeline {
 /// Like [`play_by`], but some tasks start with an older spec, as after a paused update. The next
 /// update of their service replaces them.
 pub fn play_on(scenario: &Scenario, older: &[Older], choice: TieBreaker) -> Timeline {
-    let changes_node = |it: &Step| matches!(it.action, Action::Node(_) | Action::RemoveNode(_));
+    let changes_node =
+        |it: &ScenarioAction| matches!(it.action, Action::Node(_) | Action::RemoveNode(_));
     // The nodes are copied only if a step changes one.
     let copies = scenario.steps.iter().any(changes_node).then(|| clusters(scenario));
     let clusters = copies.as_deref().unwrap_or(std::slice::from_ref(scenario.cluster));
@@ -125,8 +126,8 @@ pub(super) struct RolloutRun<'a> {
     /// The services whose updaters may have work to do.
     pub(super) due: BTreeSet<u32>,
     pub(super) reaper: Reaper,
-    /// Caches the [`Effect`] of each `(old version, new version)`.
-    pub(super) effects: FxHashMap<(u32, u32), Effect>,
+    /// Caches the [`EffectOnTasks`] of each `(old version, new version)`.
+    pub(super) effects: FxHashMap<(u32, u32), EffectOnTasks>,
     /// The number of tasks started so far for each image that has a fault.
     pub(super) fault_counts: FxHashMap<Rc<str>, u64>,
     /// The tasks to replace, if their restart policy allows it.

@@ -31,7 +31,7 @@ pub struct Scenario<'a> {
     pub networks: &'a NetworkDrivers,
     /// The assumed timing and failures of containers.
     pub containers: Containers,
-    pub steps: Vec<Step<'a>>,
+    pub steps: Vec<ScenarioAction<'a>>,
     /// The time at which the simulation ends.
     pub until: u64,
 }
@@ -59,7 +59,7 @@ impl<'a> Scenario<'a> {
             others: Vec::new(),
             networks,
             containers,
-            steps: vec![Step { at: 0, action: Action::Update(service, spec) }],
+            steps: vec![ScenarioAction { at: 0, action: Action::Update(service, spec) }],
             until,
         }
     }
@@ -92,7 +92,7 @@ impl<'a> Scenario<'a> {
             let is_running = is_job_by_name.contains_key(spec.name.as_str());
             let action =
                 if is_running { Action::Update(&spec.name, spec) } else { Action::Create(spec) };
-            Step { at: 0, action }
+            ScenarioAction { at: 0, action }
         };
         let steps = wanted.iter().map(step).collect();
         Self { cluster, services: running, tasks, others, networks, containers, steps, until }
@@ -179,7 +179,7 @@ pub struct Older<'a> {
 
 /// One action of a scenario, and the simulated time at which it happens.
 #[derive(Clone, Debug)]
-pub struct Step<'a> {
+pub struct ScenarioAction<'a> {
     pub at: u64,
     pub action: Action<'a>,
 }

@@ -10,7 +10,7 @@ use crate::rollout::crash_loop::CrashLoop;
 use crate::rollout::queues::PendingQueues;
 use crate::rollout::replicated::is_lost;
 use crate::rollout::run::RolloutRun;
-use crate::rollout::scenario::{Action, Scenario, Step, horizon};
+use crate::rollout::scenario::{Action, Scenario, ScenarioAction, horizon};
 use crate::rollout::state::RolloutState;
 use crate::rollout::timeline::Timeline;
 use crate::scheduler::{
@@ -225,7 +225,7 @@ impl<'a> Settled<'a> {
             networks: self.networks,
             until: horizon(spec, self.services[service_index].tasks.len() as u64, &containers),
             containers,
-            steps: vec![Step { at: 0, action }],
+            steps: vec![ScenarioAction { at: 0, action }],
         };
 
         let mut run = RolloutRun::new(

@@ -4,8 +4,8 @@ use crate::cluster::{Availability, Cluster, Node, NodeStatus, TaskState};
 use crate::rollout::run::{RolloutRun, clusters};
 use crate::rollout::state::RolloutState;
 use crate::rollout::{
-    Action, Behaviour, Containers, DeadEndKind, Effect, Fault, FaultKind, Scenario, Step, Timeline,
-    UpdateState, dead_ends, effect, play,
+    Action, Behaviour, Containers, DeadEndKind, EffectOnTasks, Fault, FaultKind, Scenario,
+    ScenarioAction, Timeline, UpdateState, dead_ends, effect, play,
 };
 use crate::scheduler::{NetworkDrivers, Options, schedule};
 use crate::source::{Named, Spanned};
@@ -195,16 +195,16 @@ fn only_task_and_endpoint_changes_replace_tasks() {
     let new = |change: Value| effect(&spec(&json!({})), &spec(&change));
     let placement = |it: Value| json!({ "TaskTemplate": { "Placement": it } });
     let limit = placement(json!({ "MaxReplicas": 1 }));
-    assert_eq!(new(json!({})), Effect::Keep);
-    assert_eq!(new(json!({ "Labels": { "a": "b" } })), Effect::Keep);
-    assert_eq!(new(json!({ "Mode": { "Replicated": { "Replicas": 9 } } })), Effect::Keep);
-    assert_eq!(new(start_first()), Effect::Keep);
-    assert_eq!(new(host_port()), Effect::Replace);
-    assert_eq!(new(json!({ "TaskTemplate": { "ForceUpdate": 1 } })), Effect::Replace);
-    assert_eq!(new(limit.clone()), Effect::KeepWhereAllowed);
+    assert_eq!(new(json!({})), EffectOnTasks::Keep);
+    assert_eq!(new(json!({ "Labels": { "a": "b" } })), EffectOnTasks::Keep);
+    assert_eq!(new(json!({ "Mode": { "Replicated": { "Replicas": 9 } } })), EffectOnTasks::Keep);
+    assert_eq!(new(start_first()), EffectOnTasks::Keep);
+    assert_eq!(new(host_port()), EffectOnTasks::Replace);
+    assert_eq!(new(json!({ "TaskTemplate": { "ForceUpdate": 1 } })), EffectOnTasks::Replace);
+    assert_eq!(new(limit.clone()), EffectOnTasks::KeepWhereAllowed);
     let mut both = limit;
     merge(&mut both, &host_port());
-    assert_eq!(new(both), Effect::KeepWhereAllowed);
+    assert_eq!(new(both), EffectOnTasks::KeepWhereAllowed);
 }
 
 fn config() -> impl Strategy<Value = Value> {
@@ -265,7 +265,7 @@ fn actions() -> impl Strategy<Value = Vec<(u8, u64, usize)>> {
     prop::collection::vec((0..9_u8, 0..1_200_u64, 0..3_usize), 0..6)
 }
 
-fn step(specs: &[ServiceSpec], (kind, at, which): (u8, u64, usize)) -> Step<'_> {
+fn step(specs: &[ServiceSpec], (kind, at, which): (u8, u64, usize)) -> ScenarioAction<'_> {
     let action = match kind {
         0..3 => Action::Update("web", &specs[which]),
         3 => Action::Rollback("web"),
@@ -276,7 +276,7 @@ fn step(specs: &[ServiceSpec], (kind, at, which): (u8, u64, usize)) -> Step<'_> 
         _ if which == 0 => Action::Remove("web"),
         _ => Action::Create(&specs[which]),
     };
-    Step { at: at * 50, action }
+    ScenarioAction { at: at * 50, action }
 }
 
 fn images() -> Containers {
@@ -384,7 +384,7 @@ fn a_global_task_on_an_ineligible_node_is_not_replaced() {
         others: Vec::new(),
         networks: &networks,
         containers: images(),
-        steps: vec![Step { at: 10_000, action: Action::Node(Box::new(slow)) }],
+        steps: vec![ScenarioAction { at: 10_000, action: Action::Node(Box::new(slow)) }],
         until: 60_000,
     });
     let course = timeline.course("web").unwrap();
@@ -415,8 +415,8 @@ fn a_node_update_ignores_the_completed_tasks_of_a_job() {
             networks: &networks,
             containers: images(),
             steps: vec![
-                Step { at: 0, action: Action::Create(&job) },
-                Step { at, action: Action::Node(Box::new(labeled)) },
+                ScenarioAction { at: 0, action: Action::Create(&job) },
+                ScenarioAction { at, action: Action::Node(Box::new(labeled)) },
             ],
             until: 60_000,
         });

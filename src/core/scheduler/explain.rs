@@ -12,16 +12,16 @@ use crate::sentence::Sentence;
 
 /// The result of all filters for one node and one task.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Verdict {
+pub struct NodeFit {
     /// The index of the node in the cluster.
     pub node: u32,
     /// Every filter that rejects the node. Swarm's message counts only the first.
-    pub refusals: Vec<Refusal>,
+    pub refusals: Vec<NodeRejection>,
 }
 
 /// The rejection of a node by one filter.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Refusal {
+pub struct NodeRejection {
     /// The index of the filter in [`FILTERS`](crate::scheduler::FILTERS).
     pub filter: usize,
     pub lacks: Vec<UnmetNodeRequirement>,
@@ -38,7 +38,7 @@ pub struct Room {
     pub is_free: bool,
 }
 
-impl Refusal {
+impl NodeRejection {
     /// Returns the name of the filter.
     pub fn name(&self) -> &'static str {
         filters::ALL[self.filter].name
@@ -47,13 +47,13 @@ impl Refusal {
 
 impl Schedule<'_> {
     /// Returns the verdict of every node on one more task of `service`.
-    pub fn verdicts(&self, service: &Scheduled) -> Vec<Verdict> {
+    pub fn verdicts(&self, service: &Scheduled) -> Vec<NodeFit> {
         let nodes = 0..self.state.nodes.len() as u32;
         nodes.map(|it| self.verdict(service, it)).collect()
     }
 
     /// Like [`Self::verdicts`], but only for the [candidates](Self::candidates).
-    pub fn near<'s>(&'s self, service: &'s Scheduled) -> impl Iterator<Item = Verdict> + 's {
+    pub fn near<'s>(&'s self, service: &'s Scheduled) -> impl Iterator<Item = NodeFit> + 's {
         self.candidates(service).map(|it| self.verdict(service, it.node))
     }
 
@@ -73,21 +73,21 @@ impl Schedule<'_> {
     }
 
     /// Returns the verdict of `node` on one more task of `service`.
-    pub fn verdict(&self, service: &Scheduled, node: u32) -> Verdict {
+    pub fn verdict(&self, service: &Scheduled, node: u32) -> NodeFit {
         self.state.verdict(&service.demand, &service.live, node)
     }
 }
 
 impl State<'_> {
     /// Runs all filters for one more task on `node`.
-    pub fn verdict(&self, demand: &Demand, live: &Live, node: u32) -> Verdict {
+    pub fn verdict(&self, demand: &Demand, live: &Live, node: u32) -> NodeFit {
         let candidate = self.candidate(node, live.on(node));
         let refusal = |(filter, rule): (usize, &Filter)| {
             let lacks =
                 if (rule.applies)(demand) { (rule.lacks)(demand, &candidate) } else { Vec::new() };
-            (!lacks.is_empty()).then_some(Refusal { filter, lacks })
+            (!lacks.is_empty()).then_some(NodeRejection { filter, lacks })
         };
-        Verdict { node, refusals: filters::ALL.iter().enumerate().filter_map(refusal).collect() }
+        NodeFit { node, refusals: filters::ALL.iter().enumerate().filter_map(refusal).collect() }
     }
 
     /// Returns the input of the filters for a node that runs `own_tasks` tasks of the service.

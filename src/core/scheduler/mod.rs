@@ -65,7 +65,7 @@ pub(crate) use empty_cluster::EmptyCluster;
 pub(crate) use existing::is_restarted;
 pub(crate) use existing::take_free_slot;
 pub(crate) use explain::no_suitable_node;
-pub use explain::{Refusal, Room, Verdict};
+pub use explain::{NodeFit, NodeRejection, Room};
 pub use filter::{Candidate, Filter, UnmetNodeRequirement};
 pub use filters::ALL as FILTERS;
 pub use generic::{Left, Named, Pool};

@@ -1,7 +1,7 @@
 //! Property tests and examples for the scheduler.
 
 use crate::cluster::{
-    Amount, Availability, Cluster, Generic, Node, NodeStatus, Platform, Task as OldTask, TaskState,
+    Amount, Availability, Cluster, Generic, ListedTask, Node, NodeStatus, Platform, TaskState,
 };
 use crate::scheduler::empty_cluster::EmptyCluster;
 use crate::scheduler::filter::Candidate;
@@ -127,7 +127,7 @@ fn old_tasks() -> impl Strategy<Value = Vec<(usize, u64, TaskState)>> {
 }
 
 fn cluster(nodes: Vec<Named<Node>>, old: Vec<(usize, u64, TaskState)>) -> Cluster {
-    let task = |(node, count, desired): (usize, u64, TaskState)| OldTask {
+    let task = |(node, count, desired): (usize, u64, TaskState)| ListedTask {
         service: plain("a".to_owned()),
         node: plain(String::new()),
         node_index: (node < nodes.len()).then_some(node),

@@ -5,7 +5,7 @@ use crate::sentence::Sentence;
 use crate::source::Unreadable;
 use crate::stack::fact::StackProblemDetails;
 use crate::stack::fault::{Crash, Undecodable};
-use crate::stack::problem::{Object, Problem, Refusal, Step};
+use crate::stack::problem::{Object, RefusingStep, StackProblem, StackRefusal};
 use crate::value::cast::Cast;
 use crate::value::interpolation::{Error, ErrorKind};
 use crate::value::quote::go_quote;
@@ -22,7 +22,7 @@ pub(super) enum ErrorGroup {
     Forbidden,
 }
 
-impl Problem {
+impl StackProblem {
     /// Returns the error that Docker would print if this were the only problem, or `None` if Docker
     /// accepts it.
     pub fn answer(&self) -> Option<Sentence> {
@@ -39,7 +39,8 @@ impl Problem {
 
     /// Returns the group of errors with which Docker prints this problem in one message.
     pub(super) fn together(&self) -> ErrorGroup {
-        let is_converting = self.refusal.as_ref().is_some_and(|it| it.step == Step::Services);
+        let is_converting =
+            self.refusal.as_ref().is_some_and(|it| it.step == RefusingStep::Services);
         match &self.fact {
             StackProblemDetails::ForbiddenKey { .. } => ErrorGroup::Forbidden,
             // These don't come from the decoder's list of errors: Docker panics, or fails to write a timestamp as JSON.
@@ -58,10 +59,10 @@ impl Problem {
     }
 
     /// Returns the part of Docker's message that describes this problem.
-    pub(super) fn line(&self, refusal: &Refusal) -> String {
+    pub(super) fn line(&self, refusal: &StackRefusal) -> String {
         let text = self.docker_message(refusal);
         match &self.service {
-            Some(service) if refusal.step == Step::Services && !self.is_crash() => {
+            Some(service) if refusal.step == RefusingStep::Services && !self.is_crash() => {
                 format!("service {service}: {text}")
             }
             _ => text,
@@ -75,8 +76,8 @@ impl Problem {
     /// Returns Docker's exact message for this problem, without the `service web:` that `line` may put before
     /// it. It is empty for facts that have no error of the client, such as an ignored key.
     #[expect(clippy::too_many_lines, reason = "one table of messages")]
-    fn docker_message(&self, refusal: &Refusal) -> String {
-        let Refusal { field, release, .. } = refusal;
+    fn docker_message(&self, refusal: &StackRefusal) -> String {
+        let StackRefusal { field, release, .. } = refusal;
         match &self.fact {
             StackProblemDetails::Syntax { docker, .. } => docker.to_string(),
             StackProblemDetails::DuplicateKey { answer, .. } => {
@@ -111,7 +112,7 @@ impl Problem {
             }
             StackProblemDetails::Cast { reason, .. } => Cast::message(field, &reason.to_string()),
             // In this step, Docker converts services that are already decoded, so the decoder's prefix is absent.
-            StackProblemDetails::Value { reason, .. } if refusal.step == Step::Services => {
+            StackProblemDetails::Value { reason, .. } if refusal.step == RefusingStep::Services => {
                 reason.to_string()
             }
             StackProblemDetails::Value { reason, .. } => decoding(field, reason, *release),

@@ -3,7 +3,7 @@
 use crate::stack::Stack;
 use crate::stack::fact::StackProblemDetails;
 use crate::stack::placeholder;
-use crate::stack::problem::{Problem, Step};
+use crate::stack::problem::{RefusingStep, StackProblem};
 use crate::value::image::{self, Image, Reason};
 
 /// Parses the images, and reports those that Docker refuses.
@@ -26,7 +26,7 @@ pub(super) fn read(stack: &mut Stack) {
             },
         };
 
-        let problem = Problem::new(kind, place).refused(stack.release, Step::Image);
+        let problem = StackProblem::new(kind, place).refused(stack.release, RefusingStep::Image);
         stack.problems.push(problem.of_service(name));
     }
     stack.services = services;

@@ -8,7 +8,7 @@ use crate::source::{SourceMapping, Sources, Span, ValueLocation};
 use crate::stack::environment::Environment;
 use crate::stack::fact::StackProblemDetails;
 use crate::stack::placeholder::is_filled_by_tool;
-use crate::stack::problem::{FileStep, Problem, Step};
+use crate::stack::problem::{FileStep, RefusingStep, StackProblem};
 use crate::stack::search::Search;
 use crate::stack::unknown::UnknownValues;
 use crate::stack::{decode, substitution_markers};
@@ -40,7 +40,7 @@ pub(super) struct Interpolation<'a> {
     pub environment: &'a Environment,
     /// The names that are parts of a password. They count neither as uses nor as unknown.
     pub stray: BTreeSet<String>,
-    pub problems: &'a mut Vec<Problem>,
+    pub problems: &'a mut Vec<StackProblem>,
     pub uses: &'a mut Vec<VariableUse>,
     /// The spans of the strings that contain an unknown value.
     pub given: &'a mut Vec<Span>,
@@ -401,11 +401,11 @@ impl<'a> Interpolation<'a> {
     }
 
     fn push(&mut self, fact: StackProblemDetails, place: ValueLocation, path: &[&str]) {
-        let mut problem = Problem::new(fact, place);
+        let mut problem = StackProblem::new(fact, place);
         if let ["services", service, ..] = *path {
             problem.service = Some(service.to_owned());
         }
-        let step = Step::File(self.file, FileStep::Interpolate);
+        let step = RefusingStep::File(self.file, FileStep::Interpolate);
         self.problems.push(problem.refused_at(self.environment.release(), step, path.join(".")));
     }
 }

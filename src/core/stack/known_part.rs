@@ -4,12 +4,12 @@ use crate::source::Span;
 use crate::stack::check::ViolationKind;
 use crate::stack::fault::Misread;
 use crate::stack::keys::Type;
-use crate::stack::{Problem, Stack, StackProblemDetails, placeholder};
+use crate::stack::{Stack, StackProblem, StackProblemDetails, placeholder};
 use crate::value::{image, port};
 
 impl Stack {
     /// Whether a problem in a string with a variable remains whatever value the deploy gives that variable.
-    pub(super) fn holds_for_any_value(&self, problem: &Problem) -> bool {
+    pub(super) fn holds_for_any_value(&self, problem: &StackProblem) -> bool {
         match &problem.fact {
             // A variable is taken to be a word, so it doesn't close the quote in `command: echo "${NAME}`. And a global
             // service can't have `replicas: ${COUNT}`, whatever the number is.
@@ -33,7 +33,7 @@ impl Stack {
     /// Whether the problem is an image that a dash in an error message makes invalid, whatever the variables are. Docker
     /// reads `web:${TAG:?use build-<number>}` as `web:<number>`.
     #[doc(hidden)]
-    pub fn is_garbled_image(&self, problem: &Problem) -> bool {
+    pub fn is_garbled_image(&self, problem: &StackProblem) -> bool {
         if !matches!(problem.fact, StackProblemDetails::ImageInvalid { .. }) {
             return false;
         }

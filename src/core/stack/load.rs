@@ -13,7 +13,7 @@ use crate::stack::fact::StackProblemDetails;
 use crate::stack::images::StackImages;
 use crate::stack::interpolate::Interpolation;
 use crate::stack::model::is_true;
-use crate::stack::problem::{FileStep, Problem, Step};
+use crate::stack::problem::{FileStep, RefusingStep, StackProblem};
 use crate::stack::unknown::{Elsewhere, PartialStack};
 use crate::stack::{
     File, Stack, check, exposure, image, joined, merge, substitution_markers, support,
@@ -239,7 +239,7 @@ fn find_supplier(stack: &mut Stack, disk: &dyn Files) {
 /// That includes duplicate keys, a second document, and a root that is no mapping. `refused` marks a problem as one
 /// with which Docker's client of this `release` fails, while it reads the file. A second document is not refused,
 /// because Docker only ignores it.
-fn read_problems(document: &Document, release: Release, problems: &mut Vec<Problem>) {
+fn read_problems(document: &Document, release: Release, problems: &mut Vec<StackProblem>) {
     for error in &document.errors {
         let fact = StackProblemDetails::Syntax {
             message: error.message().clone(),
@@ -249,7 +249,7 @@ fn read_problems(document: &Document, release: Release, problems: &mut Vec<Probl
             docker: error.docker().clone(),
             repair: error.repair.clone(),
         };
-        problems.push(Problem::at(fact, error.span).refused(release, Step::Read));
+        problems.push(StackProblem::at(fact, error.span).refused(release, RefusingStep::Read));
     }
 
     // Docker lists all duplicate keys in one message, which is attached to the first. A client that accepts them
@@ -263,23 +263,24 @@ fn read_problems(document: &Document, release: Release, problems: &mut Vec<Probl
             first: duplicate.first,
             answer,
         };
-        let problem = Problem::at(fact, duplicate.again);
+        let problem = StackProblem::at(fact, duplicate.again);
         problems.push(if has_docker_error {
-            problem.refused(release, Step::Read)
+            problem.refused(release, RefusingStep::Read)
         } else {
             problem
         });
     }
 
     if let Some(span) = document.second_document {
-        problems.push(Problem::at(StackProblemDetails::SecondDocument, span));
+        problems.push(StackProblem::at(StackProblemDetails::SecondDocument, span));
     }
 
     // Docker looks at the type of the root only if the YAML has no errors.
     let is_valid_yaml = document.errors.is_empty() && document.duplicates_answer.is_none();
     if is_valid_yaml && let Some(found) = describe_invalid_root(&document.root) {
-        let problem = Problem::new(StackProblemDetails::NotMapping { found }, document.root.place);
-        problems.push(problem.refused(release, Step::Read));
+        let problem =
+            StackProblem::new(StackProblemDetails::NotMapping { found }, document.root.place);
+        problems.push(problem.refused(release, RefusingStep::Read));
     }
 }
 
@@ -389,12 +390,14 @@ fn validate(
     at: usize,
     minor: u8,
     input: &Input,
-    problems: &mut Vec<Problem>,
+    problems: &mut Vec<StackProblem>,
 ) -> FxHashSet<(usize, usize)> {
     let release = input.environment.release();
     // Docker first converts the file to JSON, which fails for values such as `.inf`.
     for (span, fact) in check::unprintable(file.tree()) {
-        problems.push(Problem::at(fact, span).refused(release, Step::File(at, FileStep::Encode)));
+        problems.push(
+            StackProblem::at(fact, span).refused(release, RefusingStep::File(at, FileStep::Encode)),
+        );
     }
     let own = sources_of(file, input);
     let refused =
@@ -408,20 +411,20 @@ fn validate(
     for (index, violation) in violations.into_iter().enumerate() {
         reported.insert((violation.span.start(), violation.span.end()));
         let weight = usize::from(Some(index) == printed_by_docker);
-        let step = Step::File(at, FileStep::Schema);
+        let step = RefusingStep::File(at, FileStep::Schema);
         problems.push(schema_problem(violation).refused(release, step).weighing(weight));
     }
 
     reported
 }
 
-fn schema_problem(violation: check::Violation) -> Problem {
+fn schema_problem(violation: check::Violation) -> StackProblem {
     let check::Violation { span, place, .. } = violation;
     let service = service_of(&violation);
-    Problem {
+    StackProblem {
         span,
         service,
-        ..Problem::new(StackProblemDetails::Shape(Box::new(violation)), place)
+        ..StackProblem::new(StackProblemDetails::Shape(Box::new(violation)), place)
     }
 }
 

@@ -64,11 +64,11 @@ pub use interpolate::VariableUse;
 pub use load::{CombineFiles, load_documents};
 pub use load::{Input, load};
 pub use model::{FileObject, Network, Service, Volume};
-pub use problem::{Object, Problem, Refusal, Step};
+pub use problem::{Object, RefusingStep, StackProblem, StackRefusal};
 pub use search::Search;
 pub use show::deployable::show_deployable;
 pub use show::show;
-pub use verdict::{Verdict, config_verdict, verdict};
+pub use verdict::{DockerVerdict, config_verdict, verdict};
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
@@ -126,9 +126,9 @@ pub struct Stack {
     pub neighbors: Arc<neighbors::Neighbors>,
     /// Every use of a variable.
     pub variables: Vec<VariableUse>,
-    pub problems: Vec<Problem>,
+    pub problems: Vec<StackProblem>,
     /// Problems that occur only because a variable is unset, so the file itself may be correct.
-    pub incomplete: Vec<Problem>,
+    pub incomplete: Vec<StackProblem>,
     /// The spans of the strings that contain an unknown value, sorted.
     #[doc(hidden)]
     pub unknown_value_spans: Vec<Span>,
@@ -203,7 +203,7 @@ impl Stack {
 
     /// Removes the problems that may go away once the deploy supplies the values that only it knows, such as an invalid
     /// port in `ports: ["${PORT}:80"]`.
-    pub(crate) fn without_given(&self, mut problems: Vec<Problem>) -> Vec<Problem> {
+    pub(crate) fn without_given(&self, mut problems: Vec<StackProblem>) -> Vec<StackProblem> {
         if self.unknown_value_spans.is_empty() {
             return problems;
         }

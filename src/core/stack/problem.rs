@@ -13,7 +13,7 @@ use crate::value::release::Release;
 /// A problem records what Docker does, and has no severity. The rule that is responsible for its
 /// [`StackProblemDetails`] turns it into a finding, which is what users see and can ignore.
 #[derive(Clone, Debug)]
-pub struct Problem {
+pub struct StackProblem {
     /// The kind of problem and its details.
     pub fact: StackProblemDetails,
     pub span: Span,
@@ -22,23 +22,23 @@ pub struct Problem {
     /// The service that contains the problem, if any.
     pub service: Option<String>,
     /// How Docker refuses the stack, or `None` if it accepts it.
-    pub refusal: Option<Refusal>,
+    pub refusal: Option<StackRefusal>,
     /// Whether the value depends on an unset variable, so that the file itself may be correct.
     pub lacks_variable: bool,
 }
 
-/// When and for which field Docker refuses a stack. [`Problem::answer`] combines this with the
+/// When and for which field Docker refuses a stack. [`StackProblem::answer`] combines this with the
 /// [`StackProblemDetails`] into Docker's message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Refusal {
+pub struct StackRefusal {
     /// The step at which Docker fails. It prints only the error of the earliest step.
-    pub step: Step,
+    pub step: RefusingStep,
     /// The release of the Docker client, which affects the wording.
     pub release: Release,
     /// Docker's name for the field, such as `Deploy.Resources.Limits.memory`, or the path of a
     /// file. Empty if the message has neither.
     pub field: String,
-    /// Docker's message for this problem alone. [`Problem::answer`] returns it too.
+    /// Docker's message for this problem alone. [`StackProblem::answer`] returns it too.
     pub text: String,
     /// The priority within a step. Docker prints the error with the highest weight.
     pub weight: usize,
@@ -46,7 +46,7 @@ pub struct Refusal {
 
 /// The steps of a deploy, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Step {
+pub enum RefusingStep {
     /// The stack name is validated.
     Name,
     /// All files are parsed as YAML.
@@ -102,7 +102,7 @@ impl Object {
     }
 }
 
-impl Problem {
+impl StackProblem {
     /// Creates a problem that Docker accepts, until [`Self::refused`] marks it.
     pub fn new(fact: StackProblemDetails, place: ValueLocation) -> Self {
         Self {
@@ -115,20 +115,20 @@ impl Problem {
         }
     }
 
-    /// Like [`Problem::new`], for a value that is not used through an alias.
+    /// Like [`StackProblem::new`], for a value that is not used through an alias.
     pub fn at(fact: StackProblemDetails, span: Span) -> Self {
         Self::new(fact, ValueLocation::at(span))
     }
 
     /// Marks the problem as one for which Docker refuses the stack at `step`.
-    pub fn refused(self, release: Release, step: Step) -> Self {
+    pub fn refused(self, release: Release, step: RefusingStep) -> Self {
         self.refused_at(release, step, String::new())
     }
 
     /// Like [`refused`](Self::refused), with the field name that Docker's message includes.
-    pub fn refused_at(mut self, release: Release, step: Step, field: String) -> Self {
+    pub fn refused_at(mut self, release: Release, step: RefusingStep, field: String) -> Self {
         let text = String::new();
-        self.refusal = Some(Refusal { step, release, field, text, weight: 0 });
+        self.refusal = Some(StackRefusal { step, release, field, text, weight: 0 });
         self.with_updated_text()
     }
 

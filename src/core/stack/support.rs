@@ -4,24 +4,31 @@
 use crate::stack::decode::key_text;
 use crate::stack::fact::StackProblemDetails;
 use crate::stack::keys::{SERVICE, Usage};
-use crate::stack::problem::{FileStep, Problem, Step};
+use crate::stack::problem::{FileStep, RefusingStep, StackProblem};
 use crate::value::release::Release;
 use crate::yaml::{Entry, Node};
 
 /// Reports the keys for which Docker refuses the file.
-pub(super) fn forbidden(root: &Node, file: usize, release: Release, problems: &mut Vec<Problem>) {
+pub(super) fn forbidden(
+    root: &Node,
+    file: usize,
+    release: Release,
+    problems: &mut Vec<StackProblem>,
+) {
     for (service, entry) in service_entries(root) {
         let Some(Usage::Forbidden(advice)) = usage(&entry.key.text) else { continue };
         let key = entry.key.text.clone();
-        let problem =
-            Problem::new(StackProblemDetails::ForbiddenKey { key, advice }, key_text(entry).place);
-        let problem = problem.refused(release, Step::File(file, FileStep::Forbidden));
+        let problem = StackProblem::new(
+            StackProblemDetails::ForbiddenKey { key, advice },
+            key_text(entry).place,
+        );
+        let problem = problem.refused(release, RefusingStep::File(file, FileStep::Forbidden));
         problems.push(problem.of_service(service));
     }
 }
 
 /// Reports the keys that Docker drops, silently or with a warning.
-pub(super) fn unsupported(root: &Node, problems: &mut Vec<Problem>) {
+pub(super) fn unsupported(root: &Node, problems: &mut Vec<StackProblem>) {
     for (service, entry) in service_entries(root) {
         let key = entry.key.text.clone();
         let fact = match usage(&key) {
@@ -34,7 +41,7 @@ pub(super) fn unsupported(root: &Node, problems: &mut Vec<Problem>) {
             Some(Usage::Ignored) => StackProblemDetails::IgnoredKey { key },
             Some(Usage::Used | Usage::Forbidden(_)) | None => continue,
         };
-        problems.push(Problem::new(fact, key_text(entry).place).of_service(service));
+        problems.push(StackProblem::new(fact, key_text(entry).place).of_service(service));
     }
 }
 

@@ -8,13 +8,17 @@ use std::ops::Range;
 use crate::source::{Sources, Span};
 use crate::stack::check::ViolationKind;
 use crate::stack::keys::Type;
-use crate::stack::{Problem, Stack, StackProblemDetails, substitution_markers};
+use crate::stack::{Stack, StackProblem, StackProblemDetails, substitution_markers};
 
 /// The statements of Jinja that can print text, or that start a branch which is not read.
 const PRINTING_STATEMENTS: [&str; 5] = ["block", "call", "elif", "else", "include"];
 
 /// Drops the violations that only follow from unknown text, and marks those that follow from unset variables.
-pub(super) fn revise_violations(problems: &mut Vec<Problem>, stack: &Stack, sources: &Sources) {
+pub(super) fn revise_violations(
+    problems: &mut Vec<StackProblem>,
+    stack: &Stack,
+    sources: &Sources,
+) {
     let marks = &stack.unknown.substitution_markers;
     for source in stack.files.iter().map(|it| it.source) {
         if !problems.iter().any(|it| it.span.source == source) {
@@ -35,7 +39,7 @@ struct WrittenFile<'a> {
 }
 
 impl WrittenFile<'_> {
-    fn confirms(&self, problem: &mut Problem) -> bool {
+    fn confirms(&self, problem: &mut StackProblem) -> bool {
         let StackProblemDetails::Shape(violation) = &problem.fact else { return true };
         match violation.kind {
             ViolationKind::WrongType { found: Type::Null, .. } => {
@@ -52,7 +56,7 @@ impl WrittenFile<'_> {
     /// of their variables, as `${HTTP}:80` and `${ALT}:80` do with stand-ins for unknown values.
     ///
     /// If they are written differently and have an unset variable, the problem is marked as caused by that.
-    fn confirms_duplicate(&self, first: Span, problem: &mut Problem) -> bool {
+    fn confirms_duplicate(&self, first: Span, problem: &mut StackProblem) -> bool {
         let again = problem.span;
         // With a Jinja statement between them, the items may be in the branches of an `{% if %}`, of which Docker gets
         // only one.

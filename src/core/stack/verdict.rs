@@ -3,12 +3,12 @@
 use crate::sentence::Sentence;
 use crate::source::Span;
 use crate::stack::docker_message::{ErrorGroup, whole};
-use crate::stack::problem::{FileStep, Problem, Refusal, Step};
+use crate::stack::problem::{FileStep, RefusingStep, StackProblem, StackRefusal};
 
 /// The error with which Docker refuses a stack.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Verdict {
-    pub step: Step,
+pub struct DockerVerdict {
+    pub step: RefusingStep,
     /// Docker's error message.
     pub text: String,
     /// The location of the error, or `None` if it concerns the stack name.
@@ -17,7 +17,7 @@ pub struct Verdict {
 
 /// Returns the error that `docker stack deploy` prints, which is the earliest one, or `None` if it
 /// accepts the stack.
-pub fn verdict<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Option<Verdict> {
+pub fn verdict<'p>(problems: impl IntoIterator<Item = &'p StackProblem>) -> Option<DockerVerdict> {
     let mut refused: Vec<_> = problems.into_iter().filter_map(RefusedProblem::of).collect();
     let step = refused.iter().map(|it| it.refusal.step).min()?;
     refused.retain(|it| it.refusal.step == step);
@@ -25,18 +25,18 @@ pub fn verdict<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Option<Ve
     let RefusedProblem { problem, refusal } = dockers_choice(&refused)?;
     let lines = lines_printed_with(problem, &refused);
     let text = whole(problem.together(), refusal.release, &lines);
-    Some(Verdict::new(step, text, (step != Step::Name).then_some(problem.span)))
+    Some(DockerVerdict::new(step, text, (step != RefusingStep::Name).then_some(problem.span)))
 }
 
 /// A problem for which Docker refuses the stack.
 #[derive(Clone, Copy)]
 struct RefusedProblem<'p> {
-    problem: &'p Problem,
-    refusal: &'p Refusal,
+    problem: &'p StackProblem,
+    refusal: &'p StackRefusal,
 }
 
 impl<'p> RefusedProblem<'p> {
-    fn of(problem: &'p Problem) -> Option<Self> {
+    fn of(problem: &'p StackProblem) -> Option<Self> {
         Some(Self { problem, refusal: problem.refusal.as_ref()? })
     }
 }
@@ -56,9 +56,9 @@ fn dockers_choice<'p>(refused: &[RefusedProblem<'p>]) -> Option<RefusedProblem<'
 }
 
 /// Returns the lines of all problems that Docker prints in one message with `chosen`.
-fn lines_printed_with(chosen: &Problem, refused: &[RefusedProblem]) -> Vec<String> {
+fn lines_printed_with(chosen: &StackProblem, refused: &[RefusedProblem]) -> Vec<String> {
     let together = chosen.together();
-    let is_printed = |other: &Problem| match together {
+    let is_printed = |other: &StackProblem| match together {
         ErrorGroup::Alone => std::ptr::eq(other, chosen),
         ErrorGroup::Decoding => other.together() == together && other.service == chosen.service,
         ErrorGroup::Forbidden => other.together() == together,
@@ -74,17 +74,19 @@ fn lines_printed_with(chosen: &Problem, refused: &[RefusedProblem]) -> Vec<Strin
 }
 
 /// Like [`verdict`], for `docker stack config`, which stops before images are parsed.
-pub fn config_verdict<'p>(problems: impl IntoIterator<Item = &'p Problem>) -> Option<Verdict> {
-    let verdict = verdict(problems).filter(|it| it.step < Step::Image)?;
-    if matches!(verdict.step, Step::File(_, FileStep::Forbidden)) {
+pub fn config_verdict<'p>(
+    problems: impl IntoIterator<Item = &'p StackProblem>,
+) -> Option<DockerVerdict> {
+    let verdict = verdict(problems).filter(|it| it.step < RefusingStep::Image)?;
+    if matches!(verdict.step, RefusingStep::File(_, FileStep::Forbidden)) {
         let text = "Configuration contains forbidden properties";
-        return Some(Verdict::new(verdict.step, text.into(), verdict.at));
+        return Some(DockerVerdict::new(verdict.step, text.into(), verdict.at));
     }
     Some(verdict)
 }
 
-impl Verdict {
-    fn new(step: Step, text: Sentence, at: Option<Span>) -> Self {
+impl DockerVerdict {
+    fn new(step: RefusingStep, text: Sentence, at: Option<Span>) -> Self {
         Self { step, text: text.into(), at }
     }
 

@@ -2,7 +2,7 @@
 
 use crate::source::ValueLocation;
 use crate::stack::fact::StackProblemDetails;
-use crate::stack::problem::{FileStep, Problem, Step};
+use crate::stack::problem::{FileStep, RefusingStep, StackProblem};
 use crate::value::release::Release;
 use crate::yaml::{Node, Value};
 
@@ -36,19 +36,19 @@ fn known(minor: &str) -> Option<u8> {
 }
 
 impl FileFormatVersion {
-    pub(super) fn mismatch(&self, first: &Self, file: usize, release: Release) -> Problem {
+    pub(super) fn mismatch(&self, first: &Self, file: usize, release: Release) -> StackProblem {
         let first = first.text.clone();
         let found = self.text.clone();
-        Problem::new(StackProblemDetails::VersionMismatch { first, found }, self.place)
-            .refused(release, Step::File(file, FileStep::Version))
+        StackProblem::new(StackProblemDetails::VersionMismatch { first, found }, self.place)
+            .refused(release, RefusingStep::File(file, FileStep::Version))
     }
 
-    pub(super) fn unsupported(&self, file: usize, release: Release) -> Option<Problem> {
+    pub(super) fn unsupported(&self, file: usize, release: Release) -> Option<StackProblem> {
         if self.minor.is_some() {
             return None;
         }
         let fact = StackProblemDetails::UnsupportedVersion { found: self.text.clone() };
-        let step = Step::File(file, FileStep::Encode);
-        Some(Problem::new(fact, self.place).refused(release, step).weighing(1))
+        let step = RefusingStep::File(file, FileStep::Encode);
+        Some(StackProblem::new(fact, self.place).refused(release, step).weighing(1))
     }
 }

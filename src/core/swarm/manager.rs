@@ -6,16 +6,16 @@ use std::collections::BTreeMap;
 use crate::source::{Named, ValueLocation};
 use crate::stack::fact::Other;
 use crate::stack::refused::NameFault;
-use crate::stack::{FileObject, Problem, Stack, StackProblemDetails, Step};
+use crate::stack::{FileObject, RefusingStep, Stack, StackProblem, StackProblemDetails};
 use crate::swarm::convert::NAMESPACE_LABEL;
 use crate::swarm::location::{ObjectLocations, place};
 use crate::swarm::spec::{Map, Specs};
 use crate::swarm::unknown::{self, ports::PortRefusal};
-use crate::swarm::validate::{self, Clash, Refusal, Refused, Subject};
+use crate::swarm::validate::{self, Clash, Refused, SpecRefusal, Subject};
 use crate::value::namespace::Namespace;
 
 /// Returns a problem for everything in `specs` that the manager would refuse.
-pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
+pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<StackProblem> {
     let mut found = service_problems(stack, specs);
     found.extend(network_problems(stack, specs));
 
@@ -37,17 +37,19 @@ pub fn refusals(stack: &Stack, specs: &Specs) -> Vec<Problem> {
 }
 
 /// Validates the ports that the specs omit, because their published numbers are unknown.
-fn variable_port_problems(stack: &Stack, specs: &Specs) -> impl Iterator<Item = Problem> {
+fn variable_port_problems(stack: &Stack, specs: &Specs) -> impl Iterator<Item = StackProblem> {
     let name_of = |key: &str| Some(specs.services.get(key)?.name.clone());
     unknown::ports::refusals(stack, name_of).into_iter().map(|refusal| {
         let PortRefusal { service, place, reason, other } = refusal;
         let fact = StackProblemDetails::Refused { reason, other };
-        Problem::new(fact, place).refused(stack.release, Step::Manager).of_service(service)
+        StackProblem::new(fact, place)
+            .refused(stack.release, RefusingStep::Manager)
+            .of_service(service)
     })
 }
 
 /// Validates each service by itself.
-fn service_problems(stack: &Stack, specs: &Specs) -> Vec<Problem> {
+fn service_problems(stack: &Stack, specs: &Specs) -> Vec<StackProblem> {
     let makes_ingress = specs.networks.values().any(|it| validate::is_ingress(&it.name));
 
     let mut found = Vec::new();
@@ -75,7 +77,7 @@ fn service_problems(stack: &Stack, specs: &Specs) -> Vec<Problem> {
 }
 
 /// Validates the networks that the deploy creates.
-fn network_problems(stack: &Stack, specs: &Specs) -> Vec<Problem> {
+fn network_problems(stack: &Stack, specs: &Specs) -> Vec<StackProblem> {
     // The problem can also be in a subnet, so point at a network's key instead of its `name`.
     let points_at_name = false;
     let with_names = stack.networks.iter().map(|it| (it, it.value.name.as_ref()));
@@ -110,7 +112,7 @@ fn file_object_locations(objects: &[Named<FileObject>]) -> ObjectLocations<'_> {
 /// sends. `labels` are those of its spec, which have the stack's name.
 pub(crate) fn is_from_guessed_name(
     stack: &Stack,
-    refusal: &Refusal,
+    refusal: &SpecRefusal,
     name: &str,
     labels: &BTreeMap<String, String>,
 ) -> bool {
@@ -133,20 +135,25 @@ pub(crate) fn is_from_guessed_name(
     is_guessed && key.is_some_and(|key| "_".len() + key.len() < limit)
 }
 
-fn problem(stack: &Stack, at: ValueLocation, refusal: Refusal, other: Option<Other>) -> Problem {
+fn problem(
+    stack: &Stack,
+    at: ValueLocation,
+    refusal: SpecRefusal,
+    other: Option<Other>,
+) -> StackProblem {
     let fact = StackProblemDetails::Refused { reason: refusal.reason, other };
-    Problem::new(fact, at).refused(stack.release, Step::Manager)
+    StackProblem::new(fact, at).refused(stack.release, RefusingStep::Manager)
 }
 
 /// Reports the refusals of the name of a secret or config. The content may not have been read, so
 /// sizes are checked separately.
 fn name_problems(
     stack: &Stack,
-    refusals: Vec<Refusal>,
+    refusals: Vec<SpecRefusal>,
     name: &str,
     labels: &Map,
     locations: &ObjectLocations,
-) -> Vec<Problem> {
+) -> Vec<StackProblem> {
     refusals
         .into_iter()
         .filter(|refusal| matches!(refusal.reason, Refused::ObjectName(..)))
@@ -157,7 +164,7 @@ fn name_problems(
 
 /// Turns a conflict between two services, such as a port that both publish, into a problem that points at both in the
 /// stack file. Returns `None` for a conflict between networks, secrets or configs.
-fn clash(stack: &Stack, specs: &Specs, clash: Clash) -> Option<Problem> {
+fn clash(stack: &Stack, specs: &Specs, clash: Clash) -> Option<StackProblem> {
     let (Subject::Service(key), Subject::Service(with)) = (&clash.subject, &clash.with) else {
         return None;
     };

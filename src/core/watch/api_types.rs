@@ -9,7 +9,7 @@ use crate::swarm::convert::NAMESPACE_LABEL;
 
 /// A service at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Service {
+pub struct WatchedService {
     pub id: String,
     pub name: String,
     /// The stack that it was deployed with.
@@ -54,7 +54,7 @@ pub enum Restart {
 
 /// A task at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Task {
+pub struct WatchedTask {
     pub id: String,
     pub service: String,
     pub node: String,
@@ -89,7 +89,7 @@ impl Kind {
     }
 }
 
-impl Service {
+impl WatchedService {
     /// Reads what is needed to follow a deploy from an item of `GET /services`. Returns `None` if it has no spec.
     ///
     /// Missing fields get Swarm's defaults, and the monitoring period is converted to milliseconds. `reacts` says
@@ -136,7 +136,7 @@ impl Service {
     }
 }
 
-impl Task {
+impl WatchedTask {
     /// Reads an item of `GET /tasks`. Returns `None` if it belongs to no service or has an unknown
     /// state.
     pub fn read(value: &Value) -> Option<Self> {

@@ -12,7 +12,7 @@ use crate::cluster::running::{TaskActivity, activity, without_nulls};
 use crate::swarm::lifetime::{Lifetime, has_health_check};
 use crate::swarm::spec::ServiceSpec;
 use crate::watch::rollback::RollbackEffect;
-use crate::watch::{PreviousSpecState, Restart, Service, Task};
+use crate::watch::{PreviousSpecState, Restart, WatchedService, WatchedTask};
 
 /// Docker's default `stop_grace_period`, in milliseconds.
 const STOP_GRACE_PERIOD: u64 = 10_000;
@@ -120,22 +120,22 @@ impl WatchContext {
     }
 
     /// Returns the milliseconds since a task reached its state, or 0 if that is unknown.
-    pub(super) fn time_in_state(&self, task: &Task) -> u64 {
+    pub(super) fn time_in_state(&self, task: &WatchedTask) -> u64 {
         unix_millis(&task.created)
             .map_or(0, |it| self.now.saturating_sub(it).saturating_sub(task.age))
     }
 
     /// Whether a task was created before the last deploy of its service. Both times are from the leader's clock.
-    pub(super) fn predates_deploy(&self, task: &Task) -> bool {
+    pub(super) fn predates_deploy(&self, task: &WatchedTask) -> bool {
         let start = self.deployed_at.get(&task.service).and_then(Option::as_deref);
         start.is_some_and(|it| predates(&task.created, it))
     }
 
-    pub(super) fn program(&self, service: &Service) -> Program {
+    pub(super) fn program(&self, service: &WatchedService) -> Program {
         self.programs.get(&service.id).copied().unwrap_or_default()
     }
 
-    pub(super) fn expectation(&self, service: &Service) -> TaskExpectation {
+    pub(super) fn expectation(&self, service: &WatchedService) -> TaskExpectation {
         TaskExpectation {
             always_restarts: !service.is_job() && matches!(service.restart, Restart::Always(_)),
             ..self.program(service).expectation
@@ -143,29 +143,29 @@ impl WatchContext {
     }
 
     /// Whether an update is under way or has stopped, or was completed shortly before the tasks last changed.
-    pub(super) fn has_recent_update(&self, service: &Service) -> bool {
+    pub(super) fn has_recent_update(&self, service: &WatchedService) -> bool {
         let end = self.completed_at.get(&service.id).and_then(Option::as_deref);
         let age = end.and_then(|it| between(it, &self.last_change));
         service.update != UpdateState::None && age.is_none_or(|it| it <= SAME_DEPLOY)
     }
 
-    pub(super) fn earlier(&self, service: &Service) -> PreviousSpecState {
+    pub(super) fn earlier(&self, service: &WatchedService) -> PreviousSpecState {
         self.earlier.get(&service.id).cloned().unwrap_or_default()
     }
 
-    pub(super) fn spec(&self, service: &Service) -> Arc<ServiceSpec> {
+    pub(super) fn spec(&self, service: &WatchedService) -> Arc<ServiceSpec> {
         self.specs.get(&service.id).cloned().unwrap_or_default()
     }
 
-    pub(super) fn rollback(&self, service: &Service) -> RollbackEffect {
+    pub(super) fn rollback(&self, service: &WatchedService) -> RollbackEffect {
         self.rollbacks.get(&service.id).cloned().unwrap_or_default()
     }
 
-    pub(super) fn image(&self, task: &Task) -> Option<&String> {
+    pub(super) fn image(&self, task: &WatchedTask) -> Option<&String> {
         self.images.get(&task.id).filter(|it| !it.is_empty())
     }
 
-    pub(super) fn activity(&self, task: &Task) -> TaskActivity {
+    pub(super) fn activity(&self, task: &WatchedTask) -> TaskActivity {
         TaskActivity::new(task.state, task.desired, self.down_nodes.contains(&task.node))
     }
 
@@ -182,7 +182,7 @@ impl WatchContext {
         self.down_nodes.contains(node) || self.drained_nodes.contains(node)
     }
 
-    pub(super) fn delays(&self, service: &Service) -> AllowedDelays {
+    pub(super) fn delays(&self, service: &WatchedService) -> AllowedDelays {
         self.delays.get(&service.id).copied().unwrap_or_else(|| AllowedDelays::read(&Value::Null))
     }
 }

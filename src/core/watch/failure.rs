@@ -6,14 +6,15 @@ use crate::cluster::TaskState;
 use crate::cluster::running::expectation::{ReplacedTask, TaskExpectation};
 use crate::cluster::running::times::between;
 use crate::watch::{
-    Answers, Cause, Kind, Restart, Service, ServiceObservations, Task, WatchContext, WatchedSlot,
+    Answers, Cause, Kind, Restart, ServiceObservations, WatchContext, WatchedService, WatchedSlot,
+    WatchedTask,
 };
 
 /// The longest restart delay that `watch` waits for after a script has failed, in milliseconds.
 const MAX_AWAITED_DELAY: u64 = 2 * 60_000;
 
 /// Returns the slot of a task. Swarm counts restart attempts for each slot.
-pub(super) fn slot(service: &Service, task: &Task) -> WatchedSlot {
+pub(super) fn slot(service: &WatchedService, task: &WatchedTask) -> WatchedSlot {
     match service.kind {
         Kind::Replicated(_) | Kind::Job(_) => (task.slot, String::new()),
         Kind::Global | Kind::GlobalJob => (0, task.node.clone()),
@@ -21,7 +22,7 @@ pub(super) fn slot(service: &Service, task: &Task) -> WatchedSlot {
 }
 
 /// Returns the name of a task: `shop_web.1`, or `shop_web` if it has no slot number.
-pub(super) fn name(service: &Service, task: &Task) -> String {
+pub(super) fn name(service: &WatchedService, task: &WatchedTask) -> String {
     match task.slot {
         0 => service.name.clone(),
         slot => format!("{}.{slot}", service.name),
@@ -33,11 +34,11 @@ pub(super) fn name(service: &Service, task: &Task) -> String {
 /// Two kinds of ended tasks say nothing against their version, and are left out: a worker that exits with 0 to
 /// be restarted, and a task that worked until something like a reboot ended it.
 pub(super) fn failed_tasks<'a>(
-    service: &Service,
-    tasks: &[&'a Task],
+    service: &WatchedService,
+    tasks: &[&'a WatchedTask],
     expectation: TaskExpectation,
-) -> Vec<&'a Task> {
-    let was_interrupted = |task: &Task| {
+) -> Vec<&'a WatchedTask> {
+    let was_interrupted = |task: &WatchedTask| {
         let own_slot = slot(service, task);
         let later =
             tasks.iter().filter(|it| it.created > task.created && slot(service, it) == own_slot);
@@ -61,19 +62,19 @@ pub(super) fn failed_tasks<'a>(
 }
 
 /// Whether a task is the next run of a scheduled script, and is too far off to wait for.
-pub(super) fn is_distant_run(task: &Task, expectation: TaskExpectation) -> bool {
+pub(super) fn is_distant_run(task: &WatchedTask, expectation: TaskExpectation) -> bool {
     task.desired == TaskState::Ready
         && expectation.is_scheduled()
         && expectation.restart_delay > MAX_AWAITED_DELAY
 }
 
 /// Whether a node still has another network with the same subnet, as just after the removal of a stack.
-pub(super) fn awaits_subnet(task: &Task) -> bool {
+pub(super) fn awaits_subnet(task: &WatchedTask) -> bool {
     task.error().is_subnet_overlap()
 }
 
 /// Returns how many tasks Swarm starts in one slot before it gives up, or `None` if there is no limit.
-pub(super) fn max_tasks(service: &Service) -> Option<u64> {
+pub(super) fn max_tasks(service: &WatchedService) -> Option<u64> {
     match service.restart {
         Restart::Never => Some(1),
         Restart::OnFailure(0) | Restart::Always(0) => None,
@@ -98,13 +99,13 @@ impl ServiceObservations {
     /// task runs, so it counts.
     fn record_earlier_failures(
         &mut self,
-        service: &Service,
-        tasks: &[&Task],
-        failed: &[&Task],
+        service: &WatchedService,
+        tasks: &[&WatchedTask],
+        failed: &[&WatchedTask],
         answers: &Answers,
         context: &WatchContext,
     ) {
-        let is_current = |task: &Task| answers.is_up_to_date(service, task);
+        let is_current = |task: &WatchedTask| answers.is_up_to_date(service, task);
         let expectation = context.expectation(service);
         let failed = || failed.iter().copied();
         // This runs at each poll, but only the first one fills `failed_at_start`.
@@ -115,7 +116,7 @@ impl ServiceObservations {
         // scheduled script, which repeats by a long `restart_policy.delay`, has two exceptions: a completed run doesn't
         // make up for a later failure, and neither does a next run that is too far off to wait for.
         let is_done =
-            |task: &Task| task.state == TaskState::Complete && !expectation.is_scheduled();
+            |task: &WatchedTask| task.state == TaskState::Complete && !expectation.is_scheduled();
         let retried = tasks.iter().filter(|it| it.is_wanted() || is_done(it));
         let retried: BTreeSet<WatchedSlot> = retried
             .filter(|it| {
@@ -124,7 +125,7 @@ impl ServiceObservations {
             .map(|it| slot(service, it))
             .collect();
 
-        let is_earlier = |task: &&Task| {
+        let is_earlier = |task: &&WatchedTask| {
             let is_superseded =
                 at_start.contains(&task.id) && retried.contains(&slot(service, task));
             context.predates_deploy(task) && (is_superseded || !is_current(task))
@@ -139,8 +140,8 @@ impl ServiceObservations {
     /// `cause` that reports show.
     pub(super) fn record_failures(
         &mut self,
-        service: &Service,
-        tasks: &[&Task],
+        service: &WatchedService,
+        tasks: &[&WatchedTask],
         answers: &Answers,
         context: &WatchContext,
         now: u64,
@@ -148,8 +149,8 @@ impl ServiceObservations {
         let failed = failed_tasks(service, tasks, context.expectation(service));
         self.record_earlier_failures(service, tasks, &failed, answers, context);
 
-        let is_current = |task: &Task| answers.is_up_to_date(service, task);
-        let (earlier, of_deploy): (Vec<&Task>, Vec<&Task>) =
+        let is_current = |task: &WatchedTask| answers.is_up_to_date(service, task);
+        let (earlier, of_deploy): (Vec<&WatchedTask>, Vec<&WatchedTask>) =
             failed.into_iter().partition(|it| self.earlier_failures.contains(&it.id));
 
         // Failures are remembered across polls, because Swarm lists only the last few tasks of a slot.
@@ -173,7 +174,7 @@ impl ServiceObservations {
         self.earlier_cause = newest_earlier.map(|it| self.cause_of(service, it));
     }
 
-    fn cause_of(&self, service: &Service, task: &Task) -> Cause {
+    fn cause_of(&self, service: &WatchedService, task: &WatchedTask) -> Cause {
         let own_slot = slot(service, task);
         Cause {
             task: name(service, task),
@@ -198,7 +199,7 @@ impl ServiceObservations {
 
 impl Answers {
     /// Whether a task was created from the service's current spec and, for a job, in its current run.
-    pub(super) fn is_up_to_date(&self, service: &Service, task: &Task) -> bool {
+    pub(super) fn is_up_to_date(&self, service: &WatchedService, task: &WatchedTask) -> bool {
         self.current.contains(&task.id)
             && (!service.is_job() || task.iteration == service.iteration)
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::cluster::TaskState;
-use crate::watch::Task;
+use crate::watch::WatchedTask;
 use crate::watch::context::AllowedDelays;
 
 /// The life of a task that failed its health check. Times are in milliseconds.
@@ -37,7 +37,12 @@ struct Life {
 pub(super) struct TaskLives(BTreeMap<String, Life>);
 
 impl TaskLives {
-    pub(super) fn record(&mut self, tasks: &[&Task], delays: AllowedDelays, is_checked: bool) {
+    pub(super) fn record(
+        &mut self,
+        tasks: &[&WatchedTask],
+        delays: AllowedDelays,
+        is_checked: bool,
+    ) {
         for task in tasks.iter().filter(|it| !it.has_ended()) {
             let life = Life { started_at: None, has_run: false, delays, is_checked };
             let life = self.0.entry(task.id.clone()).or_insert(life);
@@ -49,19 +54,23 @@ impl TaskLives {
     }
 
     /// Whether a task was seen to run, which it does only after it has passed its health check.
-    pub(super) fn has_run(&self, task: &Task) -> bool {
+    pub(super) fn has_run(&self, task: &WatchedTask) -> bool {
         self.0.get(&task.id).is_some_and(|it| it.has_run)
     }
 
     /// Whether a task has a health check and exited with 0. `is_checked` is about the current version.
-    pub(super) fn may_be_unhealthy(&self, task: &Task, is_checked: bool) -> bool {
+    pub(super) fn may_be_unhealthy(&self, task: &WatchedTask, is_checked: bool) -> bool {
         task.state == TaskState::Complete
             && self.0.get(&task.id).map_or(is_checked, |it| it.is_checked)
     }
 
     /// Describes how long a task lived before it failed its health check, or returns `None` if it ended for another
     /// reason. `delays` are the current timeouts of its service, and apply if no poll saw the task before it ended.
-    pub(super) fn failure(&self, task: &Task, delays: AllowedDelays) -> Option<HealthFailure> {
+    pub(super) fn failure(
+        &self,
+        task: &WatchedTask,
+        delays: AllowedDelays,
+    ) -> Option<HealthFailure> {
         // Swarm records no error if an unhealthy server stops gracefully. It shows as a task with a health check that
         // exited with 0 and was never seen running. `false` leaves out a task that no poll saw before its end.
         let has_never_passed = self.may_be_unhealthy(task, false) && !self.has_run(task);

@@ -15,7 +15,8 @@ use crate::swarm::lifetime::Lifetime;
 use crate::watch::failure::{FailureCount, awaits_subnet, is_distant_run, max_tasks, name, slot};
 use crate::watch::{
     Answers, AwaitedTask, Cause, EndedServer, Kind, PreviousSpecState, Progress, ProgressDetails,
-    Restart, Service, ServiceObservations, Stall, State, Task, Watch, WatchContext, WatchedSlot,
+    Restart, ServiceObservations, Stall, State, Watch, WatchContext, WatchedService, WatchedSlot,
+    WatchedTask,
 };
 
 /// The minimum time for which new tasks are monitored.
@@ -101,7 +102,7 @@ fn views_by_id<'a>(
     answers: &'a Answers,
     context: &'a WatchContext,
 ) -> BTreeMap<&'a str, ServiceView<'a>> {
-    let mut tasks: FxHashMap<&str, Vec<&Task>> = FxHashMap::default();
+    let mut tasks: FxHashMap<&str, Vec<&WatchedTask>> = FxHashMap::default();
     for task in &answers.tasks {
         tasks.entry(&task.service).or_default().push(task);
     }
@@ -153,21 +154,21 @@ fn has_lasted(since: Option<u64>, duration: u64, now: u64) -> bool {
 
 /// A service and its tasks at one moment.
 struct ServiceView<'a> {
-    service: &'a Service,
+    service: &'a WatchedService,
     context: &'a WatchContext,
     answers: &'a Answers,
     expectation: TaskExpectation,
-    tasks: Vec<&'a Task>,
+    tasks: Vec<&'a WatchedTask>,
     /// The starting and running tasks of the current version.
-    fresh: Vec<&'a Task>,
+    fresh: Vec<&'a WatchedTask>,
     /// The starting and running tasks of other versions.
-    old: Vec<&'a Task>,
+    old: Vec<&'a WatchedTask>,
     /// Like `old`, for the tasks of a global service on paused nodes. No update waits for them.
-    skipped: Vec<&'a Task>,
+    skipped: Vec<&'a WatchedTask>,
     /// The slots whose task has completed and needs no successor.
     completed: BTreeSet<WatchedSlot>,
     /// The tasks of a server that have completed, and get no successor although they need one.
-    ended: Vec<&'a Task>,
+    ended: Vec<&'a WatchedTask>,
     /// The slots with a task of the current version that runs or has completed, or with a worker between two runs.
     filled: BTreeSet<WatchedSlot>,
     /// The slots with a task that Swarm has not replaced or given up on.
@@ -195,15 +196,15 @@ impl<'a> ServiceView<'a> {
     /// works or has `completed` as it should, and `claimed` if Swarm still wants a current task in it. `ended` has
     /// the tasks that exited although the service should keep running.
     fn new(
-        service: &'a Service,
-        tasks: Vec<&'a Task>,
+        service: &'a WatchedService,
+        tasks: Vec<&'a WatchedTask>,
         answers: &'a Answers,
         context: &'a WatchContext,
     ) -> Self {
         let active = tasks.iter().copied().filter(|it| context.activity(it).is_active());
-        let (fresh, old): (Vec<&Task>, Vec<&Task>) =
+        let (fresh, old): (Vec<&WatchedTask>, Vec<&WatchedTask>) =
             active.partition(|it| answers.is_up_to_date(service, it));
-        let (skipped, old): (Vec<&Task>, Vec<&Task>) = old
+        let (skipped, old): (Vec<&WatchedTask>, Vec<&WatchedTask>) = old
             .into_iter()
             .partition(|it| service.kind == Kind::Global && context.is_paused(&it.node));
 
@@ -214,7 +215,7 @@ impl<'a> ServiceView<'a> {
         if expectation.lifetime == Lifetime::Server {
             // No task is missing if its slot was scaled down, or its node is down or drained.
             let is_missing =
-                |it: &&Task| it.desired != TaskState::Remove && !context.is_lost(&it.node);
+                |it: &&WatchedTask| it.desired != TaskState::Remove && !context.is_lost(&it.node);
             ended.retain(|it| is_missing(it) && answers.is_up_to_date(service, it));
         } else {
             completed.extend(ended.drain(..).map(|it| slot(service, it)));
@@ -227,7 +228,8 @@ impl<'a> ServiceView<'a> {
         let working = running.chain(recycled).map(|it| slot(service, it));
         let filled = working.chain(completed.iter().cloned()).collect();
 
-        let is_claim = |task: &&&Task| task.is_wanted() && answers.is_up_to_date(service, task);
+        let is_claim =
+            |task: &&&WatchedTask| task.is_wanted() && answers.is_up_to_date(service, task);
         let claimed = tasks.iter().filter(is_claim).map(|it| slot(service, it)).collect();
         Self {
             service,
@@ -259,7 +261,7 @@ impl<'a> ServiceView<'a> {
     /// Whether Swarm has paused the update of a one-shot only because its single task succeeded quickly.
     fn has_succeeded(&self, history: &ServiceObservations) -> bool {
         let is_culprit =
-            |it: &&Task| it.id == self.service.culprit && it.state == TaskState::Complete;
+            |it: &&WatchedTask| it.id == self.service.culprit && it.state == TaskState::Complete;
         let is_meant_to_exit = self.must_complete() || self.expectation.is_scheduled();
         let is_single_run = is_meant_to_exit && self.desired(history) == 1;
         is_single_run && history.settled.is_some() && self.tasks.iter().any(is_culprit)
@@ -307,19 +309,19 @@ impl<'a> ServiceView<'a> {
     }
 
     /// A task of a server that has ended for good, if the service lacks tasks.
-    fn ended_task(&self, history: &ServiceObservations) -> Option<&'a Task> {
+    fn ended_task(&self, history: &ServiceObservations) -> Option<&'a WatchedTask> {
         let task = *self.ended.first()?;
         (self.done() < self.desired(history)).then_some(task)
     }
 
     /// The tasks that hold their ports and reservations until they stop, even if they never ran.
-    fn stopping(&self) -> impl Iterator<Item = &'a Task> {
+    fn stopping(&self) -> impl Iterator<Item = &'a WatchedTask> {
         let assigned = self.tasks.iter().copied().filter(|it| it.state >= TaskState::Assigned);
         assigned.filter(|it| self.context.activity(it) == TaskActivity::Stopping)
     }
 
     /// A job's task on a node that is down. Swarm does not replace it.
-    fn stranded(&self) -> Option<&'a Task> {
+    fn stranded(&self) -> Option<&'a WatchedTask> {
         if !matches!(self.service.kind, Kind::Job(_)) {
             return None;
         }
@@ -330,7 +332,7 @@ impl<'a> ServiceView<'a> {
     }
 
     /// A task of the current update whose node went down before it ran. Swarm replaces it, but the update keeps waiting.
-    fn lost_while_starting(&self) -> Option<&'a Task> {
+    fn lost_while_starting(&self) -> Option<&'a WatchedTask> {
         if !matches!(self.service.update, UpdateState::Updating | UpdateState::RollbackStarted) {
             return None;
         }
@@ -342,7 +344,7 @@ impl<'a> ServiceView<'a> {
     }
 
     /// A task that the scheduler has found no node for.
-    fn unschedulable(&self) -> Option<&'a Task> {
+    fn unschedulable(&self) -> Option<&'a WatchedTask> {
         self.fresh
             .iter()
             .copied()
@@ -433,7 +435,8 @@ impl<'a> ServiceView<'a> {
         // After a new deploy, the scheduler tries an already pending task only once more and then *forgets* it, so its
         // message can be stale. It keeps trying a task that is bound to a node. `earlier` describes the previous spec,
         // and is `Absent` if the service was never deployed again, or if Swarm has rolled it back.
-        let was_pending = |task: &Task| task.node.is_empty() && context.predates_deploy(task);
+        let was_pending =
+            |task: &WatchedTask| task.node.is_empty() && context.predates_deploy(task);
         let may_be_forgotten =
             earlier != PreviousSpecState::Absent && self.unschedulable().is_some_and(was_pending);
 
@@ -562,7 +565,7 @@ impl<'a> ServiceView<'a> {
         }
 
         let failing = self.failing_slots(history);
-        let lacks_image = |task: &&Task| {
+        let lacks_image = |task: &&WatchedTask| {
             is_failed_pull(task.state, task.error()) && history.failed.contains_key(&task.id)
         };
         if !swarm_decides && self.tasks.iter().any(lacks_image) {
@@ -611,8 +614,8 @@ impl<'a> ServiceView<'a> {
 
     /// Whether `task` has outlived the tasks of its version that crashed directly before it in its slot. Until then, it
     /// may just be the next one of a crash loop.
-    fn has_recovered(&self, task: &Task, history: &ServiceObservations, now: u64) -> bool {
-        let has_crashed = |it: &Task| {
+    fn has_recovered(&self, task: &WatchedTask, history: &ServiceObservations, now: u64) -> bool {
+        let has_crashed = |it: &WatchedTask| {
             let is_recorded =
                 history.failed.contains_key(&it.id) || history.earlier_failures.contains(&it.id);
             is_recorded && self.answers.is_up_to_date(self.service, it)
@@ -645,7 +648,7 @@ impl<'a> ServiceView<'a> {
     /// For a waiting service, that is the task that waits. A *stranded* one belongs to a job and is on a node that
     /// is down. In all other states, it is the failure that `history` has recorded.
     fn cause(&self, history: &ServiceObservations, state: State) -> Option<Cause> {
-        let cause_from_task = |task: &Task, error: TaskError<&str>| Cause {
+        let cause_from_task = |task: &WatchedTask, error: TaskError<&str>| Cause {
             task: name(self.service, task),
             node: task.node.clone(),
             error: error.to_string(),
@@ -686,13 +689,14 @@ impl<'a> ServiceView<'a> {
             return None;
         }
 
-        let awaited = |task: &Task, state| AwaitedTask {
+        let awaited = |task: &WatchedTask, state| AwaitedTask {
             name: name(self.service, task),
             node: task.node.clone(),
             state,
         };
         // The deploy waits for a job or a migration to complete, and for other tasks only to run.
-        let is_awaited = |task: &&&Task| self.must_complete() || task.state < TaskState::Running;
+        let is_awaited =
+            |task: &&&WatchedTask| self.must_complete() || task.state < TaskState::Running;
         let unfinished = self.fresh.iter().filter(is_awaited).max_by_key(|it| it.state);
 
         // A job can run for any length of time.
@@ -712,11 +716,11 @@ impl<'a> ServiceView<'a> {
 /// Returns the tasks that have exited with 0 and that Swarm doesn't replace right away, as for a job or with
 /// `restart_policy: {condition: on-failure}`.
 fn completed_tasks<'a>(
-    service: &Service,
-    tasks: &[&'a Task],
+    service: &WatchedService,
+    tasks: &[&'a WatchedTask],
     expectation: TaskExpectation,
-) -> Vec<&'a Task> {
-    let is_complete = |task: &&Task| task.state == TaskState::Complete;
+) -> Vec<&'a WatchedTask> {
+    let is_complete = |task: &&WatchedTask| task.state == TaskState::Complete;
     if service.is_job() {
         // Swarm also lists the tasks of a job's earlier runs.
         let current = tasks.iter().copied().filter(|it| it.iteration == service.iteration);
@@ -739,13 +743,13 @@ fn completed_tasks<'a>(
 /// Returns a task for each slot of a scheduled script that has nothing to do until its next run. Such a script repeats
 /// by a long `restart_policy.delay`, during which its next task waits with the desired state `Ready`.
 fn scheduled_runs<'a>(
-    service: &Service,
-    tasks: &[&'a Task],
+    service: &WatchedService,
+    tasks: &[&'a WatchedTask],
     expectation: TaskExpectation,
-) -> Vec<&'a Task> {
+) -> Vec<&'a WatchedTask> {
     // A task counts as a run if it has completed, has failed, or is under way. A waiting task doesn't, even if Swarm
     // has stopped and replaced it, as after a restart of the manager.
-    let is_run = |task: &&Task| {
+    let is_run = |task: &&WatchedTask| {
         task.state == TaskState::Complete
             || expectation.is_failure(task.state, task.error())
             || (task.is_wanted() && task.desired != TaskState::Ready)
@@ -754,7 +758,7 @@ fn scheduled_runs<'a>(
 
     // Enough stopped tasks push the last run out of Swarm's history. A task that waits for a distant run then stands in
     // for it.
-    let mut waiting: Vec<&Task> = tasks.to_vec();
+    let mut waiting: Vec<&WatchedTask> = tasks.to_vec();
     waiting.retain(|it| {
         is_distant_run(it, expectation) && !last_runs.contains_key(&slot(service, it))
     });
@@ -766,22 +770,22 @@ fn scheduled_runs<'a>(
 
 /// Returns the last task of each slot in which a worker has exited as usual, and Swarm is starting it again.
 fn recycled_tasks<'a>(
-    service: &Service,
-    tasks: &[&'a Task],
+    service: &WatchedService,
+    tasks: &[&'a WatchedTask],
     expectation: TaskExpectation,
-) -> Vec<&'a Task> {
+) -> Vec<&'a WatchedTask> {
     let ended = tasks.iter().copied().filter(|it| it.has_ended());
-    let was_recycled = |task: &&Task| {
+    let was_recycled = |task: &&WatchedTask| {
         task.desired != TaskState::Remove && expectation.was_recycled(task.state, task.age)
     };
     newest_by_slot(service, ended).into_values().filter(was_recycled).collect()
 }
 
 fn newest_by_slot<'a>(
-    service: &Service,
-    tasks: impl Iterator<Item = &'a Task>,
-) -> BTreeMap<WatchedSlot, &'a Task> {
-    let mut newest: BTreeMap<WatchedSlot, &Task> = BTreeMap::new();
+    service: &WatchedService,
+    tasks: impl Iterator<Item = &'a WatchedTask>,
+) -> BTreeMap<WatchedSlot, &'a WatchedTask> {
+    let mut newest: BTreeMap<WatchedSlot, &WatchedTask> = BTreeMap::new();
     for task in tasks {
         let known = newest.entry(slot(service, task)).or_insert(task);
         if task.created > known.created {

@@ -14,7 +14,7 @@ mod judge;
 mod log;
 mod rollback;
 
-pub use api_types::{Kind, Restart, Service, Task};
+pub use api_types::{Kind, Restart, WatchedService, WatchedTask};
 pub use context::WatchContext;
 pub use health::HealthFailure;
 pub use log::{LogSecrets, TaskLogTail, unreadable_driver};
@@ -29,8 +29,8 @@ use serde::Serialize;
 /// The services and tasks that a manager reported at one moment.
 #[derive(Clone, Debug, Default)]
 pub struct Answers {
-    pub services: Vec<Service>,
-    pub tasks: Vec<Task>,
+    pub services: Vec<WatchedService>,
+    pub tasks: Vec<WatchedTask>,
     /// The ids of the tasks that have the current spec of their service.
     pub current: BTreeSet<String>,
 }
@@ -234,7 +234,7 @@ struct ServiceObservations {
     culprit: String,
     cause: Option<Cause>,
     /// The task that `cause` describes.
-    failed_task: Option<Task>,
+    failed_task: Option<WatchedTask>,
     lives: health::TaskLives,
     /// The ids of the tasks that had failed at the first response.
     failed_at_start: Option<BTreeSet<String>>,
@@ -249,8 +249,8 @@ type WatchedSlot = (u64, String);
 
 impl Watch {
     /// Follows these services.
-    pub fn new<'a>(services: impl IntoIterator<Item = &'a Service>) -> Self {
-        let entry = |service: &Service| {
+    pub fn new<'a>(services: impl IntoIterator<Item = &'a WatchedService>) -> Self {
+        let entry = |service: &WatchedService| {
             (
                 service.id.clone(),
                 ServiceObservations {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use crate::watch::{Answers, Progress, Service, State, Task, Watch, WatchContext};
+use crate::watch::{Answers, Progress, State, Watch, WatchContext, WatchedService, WatchedTask};
 
 /// The polling interval, in milliseconds.
 const POLL_INTERVAL: u64 = 500;
@@ -21,10 +21,10 @@ fn recorded(name: &str) -> Vec<(u64, Answers)> {
     };
     let moment = |line: &str| {
         let it: Value = serde_json::from_str(line).expect("JSON");
-        if let Some(service) = Service::read(&it["service"]) {
+        if let Some(service) = WatchedService::read(&it["service"]) {
             answers.services = vec![service];
         }
-        for task in it["tasks"].as_array().into_iter().flatten().filter_map(Task::read) {
+        for task in it["tasks"].as_array().into_iter().flatten().filter_map(WatchedTask::read) {
             tasks.insert(task.id.clone(), task);
         }
         tasks.retain(|id, _| !ids(&it["gone"]).contains(id));

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::source::{Files, normalize_path};
 use swarm_plan_core::stack::model::is_true;
-use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails};
+use swarm_plan_core::stack::{Object, Stack, StackProblem, StackProblemDetails};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_core::swarm::spec::{Data, Specs};
 
@@ -90,7 +90,7 @@ pub(super) fn add_file_sizes(stack: &mut Stack, disk: &dyn Files) {
             return None;
         }
         let size = disk.size(Path::new(&file.value)).ok()?;
-        Some(Problem::new(StackProblemDetails::FileSize { object, size }, file.place))
+        Some(StackProblem::new(StackProblemDetails::FileSize { object, size }, file.place))
     });
     let sizes: Vec<_> = sizes.collect();
     stack.problems.extend(sizes);

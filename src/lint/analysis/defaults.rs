@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use std::mem::discriminant;
 
 use swarm_plan_core::source::{Sources, Span};
-use swarm_plan_core::stack::Problem;
+use swarm_plan_core::stack::StackProblem;
 
 use crate::analysis::stack_assumptions::StackAssumptions;
 use crate::analysis::{
@@ -24,7 +24,7 @@ use crate::rules::framework::finding::{Finding, Stated};
 /// For example, `image: Example/web:${TAG:-latest}` is invalid for every tag. In contrast, `${OWNER:-Example}/web` is
 /// valid if the deploy sets `OWNER=example`.
 pub(super) fn unavoidable_refusals(
-    refusals: &[&Problem],
+    refusals: &[&StackProblem],
     stack_assumptions: &StackAssumptions,
     sources: &Sources,
     context: &DeployContext,
@@ -36,7 +36,7 @@ pub(super) fn unavoidable_refusals(
     let context = DeployContext { depth: PreparationDepth::Specs, ..*context };
     with_unknown_variables(&variables, sources, &context, |prepared, _| {
         // A refusal is unavoidable if the same kind of fault is still found there while the variables are unknown.
-        let remains = |own: &Problem| {
+        let remains = |own: &StackProblem| {
             let mut nearby = prepared.stack.problems.iter().filter(|it| overlap(it.span, own.span));
             nearby
                 .any(|it| it.refusal.is_some() && discriminant(&it.fact) == discriminant(&own.fact))

@@ -8,7 +8,7 @@ use std::ops::Range;
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_core::stack::refused::{NameFault, Refused};
-use swarm_plan_core::stack::{Problem, Stack, StackProblemDetails};
+use swarm_plan_core::stack::{Stack, StackProblem, StackProblemDetails};
 
 use crate::deploy_tools::template_blocks::conditional_ranges;
 
@@ -16,7 +16,7 @@ use crate::deploy_tools::template_blocks::conditional_ranges;
 /// stack, of which we only have some files.
 ///
 /// An override file can replace most values, but it cannot remove an invalid constraint or rename a service.
-pub(super) fn find<'s>(stack: &'s Stack, sources: &Sources) -> Vec<&'s Problem> {
+pub(super) fn find<'s>(stack: &'s Stack, sources: &Sources) -> Vec<&'s StackProblem> {
     // With `!override` or `!reset`, Compose can replace anything. So can a program that gets the files first.
     let is_merged_by_docker = !stack.tool.is_merged && stack.unknown.steps.is_empty();
     if stack.unknown.partial.is_none() || !is_merged_by_docker {
@@ -49,7 +49,7 @@ pub(super) fn find<'s>(stack: &'s Stack, sources: &Sources) -> Vec<&'s Problem> 
     lasting
 }
 
-fn outlasts_merge(problem: &Problem) -> bool {
+fn outlasts_merge(problem: &StackProblem) -> bool {
     matches!(
         problem.fact,
         StackProblemDetails::Refused {

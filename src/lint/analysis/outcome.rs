@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use swarm_plan_core::plan::diff::{self, Change, Diff, Object};
-use swarm_plan_core::plan::{Cause, Plan, Problem};
+use swarm_plan_core::plan::{Cause, Plan, PlanProblem};
 
 use crate::analysis::verdict::{Blame, ProblemAssessment};
 use crate::rules;
@@ -197,7 +197,7 @@ pub fn status_of_deploy(
 
 /// Returns the problems of a plan for which this deploy fails. A later update of a service that it leaves alone is no
 /// part of it.
-pub fn failures(plan: &Plan) -> Vec<Problem> {
+pub fn failures(plan: &Plan) -> Vec<PlanProblem> {
     let is_left_alone = |update: usize| {
         let service = &plan.services[plan.updates[update].service];
         service.key.is_none() || service.change.as_ref().is_some_and(|it| it.fields.is_empty())

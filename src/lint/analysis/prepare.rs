@@ -17,7 +17,7 @@ use swarm_plan_core::stack::exposure::Section;
 use swarm_plan_core::stack::neighborhood::Neighborhood;
 use swarm_plan_core::stack::nodes::NodeSigns;
 use swarm_plan_core::stack::running_text::RunningTexts;
-use swarm_plan_core::stack::{self, Stack, Step, Verdict, exposure};
+use swarm_plan_core::stack::{self, DockerVerdict, RefusingStep, Stack, exposure};
 use swarm_plan_core::swarm::env_files::EnvFilePath;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::{convert, manager, newer, unknown};
@@ -120,7 +120,7 @@ pub struct PreparedDeploy<'a> {
     /// The specs with each unknown value taken from what runs, if there are such values.
     assumed: Option<Specs>,
     /// Docker's first error, if it refuses the deploy.
-    pub verdict: Option<Verdict>,
+    pub verdict: Option<DockerVerdict>,
     /// The services that `docker stack rm` or `--prune` removes before any is created.
     pub removed: BTreeSet<String>,
     /// The swarm without those services.
@@ -286,7 +286,7 @@ fn convert(
     stack: &mut Stack,
     sources: &Sources,
     context: &DeployContext,
-) -> (Specs, Option<Verdict>) {
+) -> (Specs, Option<DockerVerdict>) {
     let request = &context.request;
     // `context.contents` decides whether the contents of config and secret files are read.
     let ((mut specs, problems), are_files_read) =
@@ -341,7 +341,7 @@ fn certain_verdict(
     specs: &mut Specs,
     sources: &Sources,
     context: &DeployContext,
-) -> Option<Verdict> {
+) -> Option<DockerVerdict> {
     // A stack is partial if only some of its files are known. The tool that merges them may be Compose, which
     // understands more keys than Docker.
     let is_partial = stack.unknown.partial.is_some();
@@ -464,8 +464,8 @@ impl<'a> DeployContext<'a> {
 
 impl PreparedDeploy<'_> {
     /// Docker's error, if it refuses the files before it changes anything in the swarm.
-    pub fn refusal(&self) -> Option<&Verdict> {
-        self.verdict.as_ref().filter(|it| it.step < Step::Networks)
+    pub fn refusal(&self) -> Option<&DockerVerdict> {
+        self.verdict.as_ref().filter(|it| it.step < RefusingStep::Networks)
     }
 
     /// Returns this deploy on the `hashed` form of its swarm, in which hashes replace the values that might be secret.
@@ -595,6 +595,6 @@ impl PreparedDeploy<'_> {
 }
 
 /// Returns Docker's error if it refuses the stack before it changes anything in the swarm.
-pub fn refusal(stack: &Stack) -> Option<Verdict> {
-    stack::verdict(&stack.problems).filter(|it| it.step < Step::Networks)
+pub fn refusal(stack: &Stack) -> Option<DockerVerdict> {
+    stack::verdict(&stack.problems).filter(|it| it.step < RefusingStep::Networks)
 }

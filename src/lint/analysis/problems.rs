@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::ViolationKind;
-use swarm_plan_core::stack::problem::{FileStep, Step};
-use swarm_plan_core::stack::{Object, Problem, StackProblemDetails};
+use swarm_plan_core::stack::problem::{FileStep, RefusingStep};
+use swarm_plan_core::stack::{Object, StackProblem, StackProblemDetails};
 
 /// Returns whether a problem exists regardless of the value of an unset variable in the same
 /// string.
@@ -19,7 +19,7 @@ pub(super) fn is_independent_of_variables(fact: &StackProblemDetails) -> bool {
 }
 
 /// Whether a problem is the lack of a secret or a config, which has no effect on where tasks can run.
-pub(super) fn lacks_file_object(problem: &Problem) -> bool {
+pub(super) fn lacks_file_object(problem: &StackProblem) -> bool {
     matches!(
         problem.fact,
         StackProblemDetails::ExternalMissing { object: Object::Secret | Object::Config, .. }
@@ -29,7 +29,7 @@ pub(super) fn lacks_file_object(problem: &Problem) -> bool {
 
 /// Drops problems that only follow from another one: those in a value that an earlier step has
 /// already refused, and syntax errors in a value whose interpolation failed.
-pub(super) fn drop_consequences(problems: &mut Vec<Problem>) {
+pub(super) fn drop_consequences(problems: &mut Vec<StackProblem>) {
     let refused = RefusedValues::of(problems);
     problems.retain(|problem| !refused.explain(problem));
 }
@@ -38,7 +38,7 @@ pub(super) fn drop_consequences(problems: &mut Vec<Problem>) {
 #[derive(Default)]
 struct RefusedValues {
     /// The first step that refuses each value.
-    first_steps: FxHashMap<Span, Step>,
+    first_steps: FxHashMap<Span, RefusingStep>,
     by_interpolation: BTreeSet<Span>,
     by_schema: BTreeSet<Span>,
 }
@@ -46,7 +46,7 @@ struct RefusedValues {
 impl RefusedValues {
     /// Records where Docker refuses values, and at which step of the deploy, so that the problems which only follow
     /// from an earlier refusal can be dropped.
-    fn of(problems: &[Problem]) -> Self {
+    fn of(problems: &[StackProblem]) -> Self {
         let mut refused = Self::default();
         for problem in problems {
             let Some(refusal) = &problem.refusal else { continue };
@@ -55,7 +55,7 @@ impl RefusedValues {
 
             // These two kinds also explain a syntax error at another span: in a string around a failed `${…}`, or in a
             // part of a port or a duration that the schema rejects.
-            if matches!(refusal.step, Step::File(_, FileStep::Interpolate)) {
+            if matches!(refusal.step, RefusingStep::File(_, FileStep::Interpolate)) {
                 refused.by_interpolation.insert(problem.span);
             }
             if is_schema_syntax_error(&problem.fact) {
@@ -66,7 +66,7 @@ impl RefusedValues {
     }
 
     /// Whether a problem only follows from one of these refusals.
-    fn explain(&self, problem: &Problem) -> bool {
+    fn explain(&self, problem: &StackProblem) -> bool {
         let Some(refusal) = &problem.refusal else { return false };
         if self.first_steps.get(&problem.span).is_some_and(|first| *first < refusal.step) {
             return true;

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
-use swarm_plan_core::cluster::{Cluster, Task, TaskState};
+use swarm_plan_core::cluster::{Cluster, ListedTask, TaskState};
 use swarm_plan_core::swarm::convert::NAMESPACE_LABEL;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::value::namespace::Namespace;
@@ -104,7 +104,8 @@ pub(crate) fn without<'a>(
     let mut cluster = Cow::Borrowed(cluster);
 
     // The states after `Running`, such as `Complete` and `Failed`, are those of a task that has ended.
-    let is_finished = |it: &Task| it.state > TaskState::Running && jobs.contains(&it.service.value);
+    let is_finished =
+        |it: &ListedTask| it.state > TaskState::Running && jobs.contains(&it.service.value);
     if cluster.tasks.iter().flatten().any(is_finished)
         && let Some(tasks) = &mut cluster.to_mut().tasks
     {

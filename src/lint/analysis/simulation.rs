@@ -394,7 +394,7 @@ impl Simulation {
     pub(super) fn shared_plan(
         &self,
         assumptions: Assumptions,
-        wanted: impl Fn(&plan::Service) -> bool,
+        wanted: impl Fn(&plan::PlannedService) -> bool,
     ) -> Plan<'_> {
         let cache = if assumptions == Assumptions::default() { &self.full } else { &self.timed };
         let plan = || {

@@ -18,7 +18,9 @@ use swarm_plan_core::source::{Sources, Span};
 use swarm_plan_core::stack::env_placeholders::UnknownFillStep;
 use swarm_plan_core::stack::problem::FileStep;
 use swarm_plan_core::stack::unknown::PartialStack;
-use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails, Step, VariableUse};
+use swarm_plan_core::stack::{
+    Object, RefusingStep, Stack, StackProblem, StackProblemDetails, VariableUse,
+};
 use swarm_plan_core::yaml::Node;
 
 use crate::analysis::lasting_problems;
@@ -70,10 +72,10 @@ impl<'a> StackAssumptions<'a> {
         // `uses_at` does a binary search.
         uses.sort_by_key(|it| it.place.span);
 
-        // `Step::Image` is the first step after the merge. A key that only Compose understands does not count, because
+        // `RefusingStep::Image` is the first step after the merge. A key that only Compose understands does not count, because
         // Compose may be the tool that merges the files.
         let before_merge = stack.problems.iter().filter(|problem| {
-            problem.refusal.as_ref().is_some_and(|it| it.step < Step::Image)
+            problem.refusal.as_ref().is_some_and(|it| it.step < RefusingStep::Image)
                 && !rules::is_compose_only(problem)
         });
         let faults = before_merge.chain(lasting_problems::find(stack, sources));
@@ -183,7 +185,7 @@ impl<'a> StackAssumptions<'a> {
     }
 
     /// Whether a step of the deploy can repair a problem before Docker sees it.
-    pub(super) fn may_be_repaired(&self, problem: &Problem) -> bool {
+    pub(super) fn may_be_repaired(&self, problem: &StackProblem) -> bool {
         (self.stack.unknown.may_be_repaired() && !self.typos.contains(&problem.span))
             || self.about_env_line(problem.span).is_some()
     }
@@ -206,10 +208,10 @@ impl<'a> StackAssumptions<'a> {
     }
 
     /// Whether a problem is in a value for which the default of a variable was assumed.
-    pub(super) fn rests_on_default(&self, problem: &Problem) -> bool {
+    pub(super) fn rests_on_default(&self, problem: &StackProblem) -> bool {
         let is_of_value = problem.refusal.as_ref().is_some_and(|it| match it.step {
-            Step::File(_, step) => step > FileStep::Interpolate,
-            step => step > Step::Read,
+            RefusingStep::File(_, step) => step > FileStep::Interpolate,
+            step => step > RefusingStep::Read,
         });
         (is_of_value || matches!(problem.fact, StackProblemDetails::Cast { .. }))
             && self.default_at(problem.span).is_some()
@@ -317,7 +319,7 @@ impl<'a> StackAssumptions<'a> {
 
     /// Whether the stack lacks the network at this span although it declares others, which suggests a slip.
     fn is_forgotten_network(&self, span: Span) -> bool {
-        let lacks = |it: &Problem| {
+        let lacks = |it: &StackProblem| {
             it.span == span
                 && matches!(it.fact, StackProblemDetails::Undefined { object: Object::Network, .. })
         };
@@ -411,7 +413,7 @@ fn step_that_might_fill<'a>(stack: &'a Stack, variable: &str) -> Option<&'a Unkn
 }
 
 /// Whether a file uses an undeclared network, volume, secret or config, although it declares others of that kind itself.
-fn is_forgotten_declaration(problem: &Problem, stack: &Stack) -> bool {
+fn is_forgotten_declaration(problem: &StackProblem, stack: &Stack) -> bool {
     let StackProblemDetails::Undefined { object, .. } = &problem.fact else { return false };
     let file = stack.files.iter().find(|it| it.source == problem.span.source);
     let section = file.and_then(|it| it.document.root.get(&format!("{}s", object.word())));

@@ -5,7 +5,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::loader::{ComposeUse, Likelihood};
 
-use crate::rules::framework::diagnostic::{Effect, Fix, Safety, Severity};
+use crate::rules::framework::diagnostic::{Fix, FixEffect, Safety, Severity};
 use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::id;
 
@@ -92,7 +92,7 @@ fn mention_compose(findings: &mut [Finding<Stated>]) {
 fn changes_compose(fix: &Fix, dependencies: &FxHashSet<Span>) -> bool {
     let removes = !fix.changes.is_empty() && fix.edits.iter().any(|it| it.replacement.is_empty());
     let only_removes = removes && fix.edits.iter().all(|it| it.replacement.is_empty());
-    (removes && fix.effect == Effect::None)
+    (removes && fix.effect == FixEffect::None)
         || (only_removes && fix.safety == Safety::Unsafe)
         || fix.changes.iter().any(|it| dependencies.contains(&it.span))
 }

@@ -7,7 +7,7 @@ use swarm_plan_core::stack::check::{Segment, ViolationKind};
 use swarm_plan_core::stack::field::known_items;
 use swarm_plan_core::stack::joined::parse_files;
 use swarm_plan_core::stack::model::{FileObject, text};
-use swarm_plan_core::stack::{self, File, Input, Problem, Stack, StackProblemDetails};
+use swarm_plan_core::stack::{self, File, Input, Stack, StackProblem, StackProblemDetails};
 use swarm_plan_core::swarm::spec::Privileges;
 
 use crate::deploy_tools::compose::{self, ComposePipeline};
@@ -49,7 +49,7 @@ fn accept_inline_sources(stack: &mut Stack, stack_name: &str, input: &Input) {
 }
 
 /// Whether a problem is that Docker does not know one of the [`INLINE_SOURCES`].
-fn is_about_inline_source(problem: &Problem) -> bool {
+fn is_about_inline_source(problem: &StackProblem) -> bool {
     let StackProblemDetails::Shape(violation) = &problem.fact else { return false };
     match (&violation.path[..], &violation.kind) {
         ([Segment::Key(section), _], ViolationKind::UnknownKey { key, .. }) => {

@@ -1,7 +1,7 @@
 //! Converts a finding of `check` to the layout that all commands share.
 
 use swarm_plan_core::source::Span;
-use swarm_plan_lint::analysis::verdict::{Effect, FailureReason, ProblemAssessment};
+use swarm_plan_lint::analysis::verdict::{FailureReason, ProblemAssessment, ProblemEffect};
 use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::{Finding, Note, NoteRole};
@@ -96,7 +96,7 @@ impl ListedFinding<'_> {
 
     /// Whether Docker will reject the stack because of it.
     pub(in crate::output) fn is_rejection(self) -> bool {
-        ProblemAssessment::of_listed(self.unmasked()).effect() == Effect::Rejects
+        ProblemAssessment::of_listed(self.unmasked()).effect() == ProblemEffect::Rejects
     }
 
     /// Whether Docker rejects the files as they are, but the deploy might pass it something else.

@@ -14,7 +14,7 @@ use termcolor::NoColor;
 
 use crate::output::diff::documents::{FailureJson, SwarmTrouble};
 use crate::output::diff::value::{SAVED_AS_HASH, is_saved_as_hash};
-use crate::output::diff::{Problem, advice, leftover_objects, words};
+use crate::output::diff::{ShownProblem, advice, leftover_objects, words};
 use crate::output::finding_json::StatusFindingJson;
 use crate::output::plan::PlanJson;
 #[cfg(test)]
@@ -340,7 +340,7 @@ impl<'a> DiffJson<'a> {
     ///
     /// It has the same shape as any other document, so that a script needs no special case. Each stage of
     /// `docker stack deploy` is listed as not reached, and the findings say why.
-    pub(super) fn of_rejected(stack: &'a str, old: &'a str, problems: &[Problem]) -> Self {
+    pub(super) fn of_rejected(stack: &'a str, old: &'a str, problems: &[ShownProblem]) -> Self {
         // The document borrows these two fields, so their empty values must outlive this call.
         static EMPTY: LazyLock<(Gaps, Connections)> = LazyLock::new(Default::default);
         let (gaps, connections) = &*EMPTY;
@@ -405,7 +405,7 @@ struct StepBuilder<'w, 'a> {
 }
 
 impl<'a> StepBuilder<'_, 'a> {
-    fn step(&self, at: usize, step: &'a diff::Step) -> Step<'a> {
+    fn step(&self, at: usize, step: &'a diff::DiffStep) -> Step<'a> {
         let diff = self.comparison.diff;
         let halt = diff.halt.filter(|it| it.stage == step.stage);
         Step {

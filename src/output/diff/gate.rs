@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use rustc_hash::FxHashSet;
 use swarm_plan_core::source::Sources;
-use swarm_plan_lint::analysis::verdict::{Entry, Objection, Policy};
+use swarm_plan_lint::analysis::verdict::{Entry, ExitPolicy, Objection};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_project::deploy::full_path;
@@ -38,7 +38,7 @@ pub(crate) struct GateReport {
     /// `None` if there is no base, or the comparison has failed.
     pub change: Option<ComparedChange>,
     /// The options that the job passes to `diff`.
-    pub policy: Policy,
+    pub policy: ExitPolicy,
     /// Whether the change edits an input of a stack, even to no effect.
     pub has_edit: bool,
     /// Whether something could not be read.
@@ -60,7 +60,7 @@ impl GateReport {
     pub(crate) fn new(fail_on: Severity) -> Self {
         Self {
             change: None,
-            policy: Policy::of_check(fail_on),
+            policy: ExitPolicy::of_check(fail_on),
             has_edit: false,
             is_incomplete: false,
             old_errors: Vec::new(),
@@ -73,8 +73,8 @@ impl GateReport {
     }
 
     /// Returns the options by which the job fails.
-    pub(crate) fn job_policy(&self) -> Policy {
-        Policy {
+    pub(crate) fn job_policy(&self) -> ExitPolicy {
+        ExitPolicy {
             fail_on: self.policy.fail_on.into_iter().chain([self.fail_on]).min(),
             objection: self
                 .is_incomplete

@@ -7,13 +7,13 @@ use indexmap::IndexMap;
 use serde::Serialize;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::analysis::outcome::DeployStatus;
-use swarm_plan_lint::analysis::verdict::Effect;
+use swarm_plan_lint::analysis::verdict::ProblemEffect;
 use swarm_plan_lint::masking::escape::write_json;
 use swarm_plan_lint::rules::RuleTopic;
 use termcolor::WriteColor;
 
 use crate::output::change_gaps::sentence;
-use crate::output::diff::report::Problem;
+use crate::output::diff::report::ShownProblem;
 use crate::output::escape_control_chars;
 use crate::output::finding_json::StatusFindingJson;
 #[cfg(test)]
@@ -76,9 +76,9 @@ pub(crate) struct CommitVerdict {
     #[serde(skip)]
     status: Option<DeployStatus>,
     #[serde(skip)]
-    own_failures: Vec<Problem>,
+    own_failures: Vec<ShownProblem>,
     #[serde(skip)]
-    inherited_failures: Vec<Problem>,
+    inherited_failures: Vec<ShownProblem>,
 }
 
 /// The verdicts on one commit, each with its last line, and the problems behind them.
@@ -89,11 +89,11 @@ pub(crate) struct JudgedCommit {
     pub own: (DeployStatus, String),
     /// Like the status in `own`, with the `triggered` problem.
     pub row_status: DeployStatus,
-    pub worst_own: Option<Problem>,
+    pub worst_own: Option<ShownProblem>,
     /// The worst old problem that it runs into, if it has none of its own.
-    pub triggered: Option<Problem>,
-    pub own_problems: Vec<Problem>,
-    pub inherited_failures: Vec<Problem>,
+    pub triggered: Option<ShownProblem>,
+    pub own_problems: Vec<ShownProblem>,
+    pub inherited_failures: Vec<ShownProblem>,
 }
 
 impl CommitVerdict {
@@ -265,7 +265,7 @@ impl LastCommits {
 }
 
 /// Returns the message of a problem. A row has no notes, so it also names the clients that reject a repeated key.
-fn describe(problem: &Problem) -> String {
+fn describe(problem: &ShownProblem) -> String {
     let is_repeated_key = RuleTopic::of(problem.block.rule) == RuleTopic::RepeatedKey;
     let clients = if is_repeated_key { ", which Docker 28 and later reject" } else { "" };
     format!("{}{clients}", problem.block.message)
@@ -273,8 +273,8 @@ fn describe(problem: &Problem) -> String {
 
 /// Describes an old problem that a commit runs into. The cause of a rejection is named once, in another row or below
 /// the list.
-fn describe_triggered(problem: &Problem) -> String {
-    if problem.weight.effect() == Effect::Rejects {
+fn describe_triggered(problem: &ShownProblem) -> String {
+    if problem.weight.effect() == ProblemEffect::Rejects {
         "Docker still rejects the stack, because of an earlier error".to_owned()
     } else {
         format!("a restart runs into an older problem: {}", problem.block.message)

@@ -9,7 +9,7 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{Change, Diff, Field, Object, Outcome, Reach, Remark, Stage};
 use swarm_plan_core::plural::format_count;
 
-use crate::output::diff::report::Problem;
+use crate::output::diff::report::ShownProblem;
 use crate::output::diff::words;
 use crate::output::diff::words::scaling;
 use crate::output::diff::words::top_key;
@@ -85,13 +85,13 @@ impl ReviewedComparison<'_> {
     }
 
     /// Returns the first problem that a successful deploy causes for a service.
-    fn problem_for(&self, change: &Change) -> Option<Problem> {
+    fn problem_for(&self, change: &Change) -> Option<ShownProblem> {
         let status_findings = self.review.status_findings().iter();
         let mut impacts =
             status_findings.filter(|it| it.accepted_by.is_some() || !it.stage.outages.is_empty());
         let impact = impacts
             .find(|it| it.service == change.key && !it.is_doubt() && self.diff.succeeds())?;
-        Some(Problem::of(impact.clone()))
+        Some(ShownProblem::of(impact.clone()))
     }
 }
 

@@ -24,7 +24,7 @@ pub(crate) use gate::{FindingKey, GateReport, key_of};
 pub(crate) use last::{CommitVerdict, JudgedCommit, LastCommits};
 pub(crate) use report::{
     ComparedChange, ComparedStack, DeployLikelihood, DeployVerdict, DiffReport, EffectsIfAccepted,
-    Problem, ReportOptions, StackState,
+    ReportOptions, ShownProblem, StackState,
 };
 pub(crate) use value::SAVED_AS_HASH;
 pub(crate) use view::View;

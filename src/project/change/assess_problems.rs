@@ -8,7 +8,7 @@ use swarm_plan_core::plan::Plan;
 use swarm_plan_core::plan::diff::{Change, Diff, Object, Outcome, Remark};
 use swarm_plan_lint::analysis::DeployAnalysis;
 use swarm_plan_lint::analysis::outcome::{self, DeployStatus, StatusFinding, starts_tasks};
-use swarm_plan_lint::analysis::verdict::{Blame, Effect, ProblemAssessment};
+use swarm_plan_lint::analysis::verdict::{Blame, ProblemAssessment, ProblemEffect};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
@@ -134,7 +134,7 @@ impl<'o> Scale<'o> {
             unexplained_failure(outcome, diff, &findings, self.is_inventory_half_read);
         // A service that the deploy leaves alone still makes it fail if its tasks find no node. Its finding only
         // counted as a risk above, so promote it to the first problem instead of leaving the failure unexplained.
-        if failure == Some(Effect::Breaks)
+        if failure == Some(ProblemEffect::Breaks)
             && let Some(cause) = cause_of_pending_tasks(outcome)
         {
             let weight = ProblemAssessment::in_deploy(cause, DeployStatus::Fails, blame_if_not_new);
@@ -177,13 +177,13 @@ impl<'o> Scale<'o> {
         finding: &Finding,
         diff: &Diff,
     ) -> ProblemAssessment {
-        if weight.effect() != Effect::Risk {
+        if weight.effect() != ProblemEffect::Risk {
             return weight;
         }
 
         // Docker might reject the update of the object that the finding is about.
         if might_stop(finding, diff) {
-            return weight.with_effect(Effect::MightStop);
+            return weight.with_effect(ProblemEffect::MightStop);
         }
 
         // Between two versions of the files, only the edit is under review. Against a swarm, its state is too, so
@@ -192,7 +192,7 @@ impl<'o> Scale<'o> {
         if is_old_warning_about_untouched_port(finding, diff)
             || (reviews_only_edit && is_unrelated_old_risk(finding, diff))
         {
-            weight.with_effect(Effect::None)
+            weight.with_effect(ProblemEffect::None)
         } else {
             weight
         }
@@ -221,7 +221,8 @@ impl<'o> Scale<'o> {
             candidates.into_iter().map(weigh).partition(|(it, _)| it.is_new());
 
         // The report has to say why Docker rejects the files. An old mistake is listed only if no new one does.
-        let rejects = |(_, weight): &(_, ProblemAssessment)| weight.effect() == Effect::Rejects;
+        let rejects =
+            |(_, weight): &(_, ProblemAssessment)| weight.effect() == ProblemEffect::Rejects;
         if !findings.iter().any(rejects) {
             // If the change edits a stack that was already rejected, the report counts its old mistakes, and needs them
             // all. Otherwise, one is enough to explain the rejection.
@@ -230,7 +231,7 @@ impl<'o> Scale<'o> {
         }
         let is_explained = findings.iter().any(rejects);
         let unexplained = (!is_explained)
-            .then(|| ProblemAssessment::without_finding(Effect::Rejects, blame_if_not_new));
+            .then(|| ProblemAssessment::without_finding(ProblemEffect::Rejects, blame_if_not_new));
         WeighedDeploy { findings, unexplained }
     }
 
@@ -320,8 +321,9 @@ fn unexplained_failure(
     diff: &Diff,
     findings: &[(&Finding, ProblemAssessment)],
     is_inventory_half_read: bool,
-) -> Option<Effect> {
-    let worst = findings.iter().map(|(_, weight)| weight.effect()).max().unwrap_or(Effect::None);
+) -> Option<ProblemEffect> {
+    let worst =
+        findings.iter().map(|(_, weight)| weight.effect()).max().unwrap_or(ProblemEffect::None);
 
     // A failure of the simulation is not certain if part of the nodes' description was not understood. Neither is it
     // if it only affects services whose placement rests on a guess, such as the default in `${ZONE:-east}`.
@@ -336,13 +338,17 @@ fn unexplained_failure(
 }
 
 /// Returns how a deploy fails, if that is more serious than the `worst` effect of its findings.
-pub(crate) fn failure_beyond(worst: Effect, diff: &Diff, plan: Option<&Plan>) -> Option<Effect> {
+pub(crate) fn failure_beyond(
+    worst: ProblemEffect,
+    diff: &Diff,
+    plan: Option<&Plan>,
+) -> Option<ProblemEffect> {
     let failure = if !diff.succeeds() {
-        Effect::Rejects
+        ProblemEffect::Rejects
     } else if plan.is_some_and(|it| !outcome::failures(it).is_empty()) {
-        Effect::Breaks
+        ProblemEffect::Breaks
     } else if diff.may_stop().next().is_some() {
-        Effect::MightStop
+        ProblemEffect::MightStop
     } else {
         return None;
     };

@@ -4,7 +4,7 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::cluster::TaskState;
 use swarm_plan_core::cluster::running::{RunningService, VersionState};
 use swarm_plan_core::plan::diff::{self, Change, Diff, Remark};
-use swarm_plan_core::plan::{Cause, Plan, Problem};
+use swarm_plan_core::plan::{Cause, Plan, PlanProblem};
 use swarm_plan_core::swarm::spec::Mode;
 use swarm_plan_lint::analysis::outcome::{DeployStatus, failures};
 use swarm_plan_lint::analysis::{self, DeployAnalysis};
@@ -152,7 +152,7 @@ impl<'a> ExistingOutage<'a> {
     }
 
     /// Whether a `problem` of the simulation is a pending or rejected task of a service that is already down.
-    fn causes(&self, problem: Problem, plan: &Plan) -> bool {
+    fn causes(&self, problem: PlanProblem, plan: &Plan) -> bool {
         matches!(problem.cause, Cause::Pending | Cause::Rejected)
             && plan.services[problem.at].key.is_some_and(|it| self.keys.contains(it))
     }

@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex};
 use swarm_plan_core::cluster::{Cluster, Node};
 use swarm_plan_core::plan::diff::{Diff, Object as DiffObject};
 use swarm_plan_core::source::{Named, SourceId, Sources, Span, Spanned, ValueLocation};
-use swarm_plan_core::stack::{Object, Problem, Stack, StackProblemDetails};
+use swarm_plan_core::stack::{Object, Stack, StackProblem, StackProblemDetails};
 use swarm_plan_lint::analysis::outcome::{self, DeployStatus, StatusFinding};
 use swarm_plan_lint::analysis::swarm::{StackInSwarm, SwarmMember, SwarmModel};
 use swarm_plan_lint::analysis::{
@@ -271,7 +271,7 @@ impl SwarmDeploys {
 }
 
 /// Returns the kind and the name of the external object whose absence is this problem, if Docker rejects that.
-pub fn missing_object(problem: &Problem) -> Option<(Object, &str)> {
+pub fn missing_object(problem: &StackProblem) -> Option<(Object, &str)> {
     match &problem.fact {
         StackProblemDetails::ExternalMissing { object, name, scope: None, .. }
             if problem.refusal.is_some() =>

@@ -1,7 +1,7 @@
 //! Stops a command early if Docker rejects the stack files.
 
 use swarm_plan_core::source::Sources;
-use swarm_plan_core::stack::{Stack, Verdict};
+use swarm_plan_core::stack::{DockerVerdict, Stack};
 use swarm_plan_lint::analysis::PreparedDeploy;
 
 /// Stack files that Docker refuses before it changes anything.
@@ -9,7 +9,7 @@ use swarm_plan_lint::analysis::PreparedDeploy;
 pub struct RejectedFiles {
     pub sources: Sources,
     pub stack: Stack,
-    pub verdict: Verdict,
+    pub verdict: DockerVerdict,
 }
 
 impl RejectedFiles {

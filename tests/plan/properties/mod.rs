@@ -5,7 +5,7 @@ mod generator;
 mod naive;
 
 use swarm_plan::testing::plan_as_json;
-use swarm_plan_core::cluster::{Cluster, NodeStatus, Service, Task, TaskState};
+use swarm_plan_core::cluster::{Cluster, ListedService, ListedTask, NodeStatus, TaskState};
 use swarm_plan_core::plan::{
     self, Assumptions, Lost, Outcome, Plan, Policy, Request, WhatIf, is_running,
 };
@@ -51,7 +51,7 @@ fn running(service_tasks: Vec<(&ServiceSpec, &[scheduler::Task])>, cluster: &Clu
     let mut services = Vec::new();
     for (spec, own) in service_tasks {
         for task in own.iter().filter(|it| is_running(it)) {
-            tasks.push(Task {
+            tasks.push(ListedTask {
                 service: plain(spec.name.clone()),
                 node: plain(String::new()),
                 node_index: task.node.map(|it| it as usize),
@@ -61,7 +61,7 @@ fn running(service_tasks: Vec<(&ServiceSpec, &[scheduler::Task])>, cluster: &Clu
                 desired: TaskState::Running,
             });
         }
-        let value = Service { spec: spec.clone(), ..Service::default() };
+        let value = ListedService { spec: spec.clone(), ..ListedService::default() };
         services.push(Named { name: plain(spec.name.clone()), value });
     }
     let (services, tasks) = (Some(services), Some(tasks));

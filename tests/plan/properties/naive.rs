@@ -11,7 +11,7 @@ pub type Placed<'a> = Vec<(u32, &'a ServiceSpec)>;
 
 /// Returns the tasks that are running after the plan has been carried out.
 pub fn placed<'p>(plan: &'p Plan) -> Placed<'p> {
-    let of = |service: &'p swarm_plan_core::plan::Service| {
+    let of = |service: &'p swarm_plan_core::plan::PlannedService| {
         let own = service.tasks.iter().filter(|it| is_running(it));
         own.map(|task| (task.node.unwrap(), service.spec))
     };
@@ -108,7 +108,7 @@ pub struct ServiceTasks<'a> {
 }
 
 pub fn of_plan<'p>(plan: &'p Plan) -> Vec<ServiceTasks<'p>> {
-    let seen = |service: &'p swarm_plan_core::plan::Service| ServiceTasks {
+    let seen = |service: &'p swarm_plan_core::plan::PlannedService| ServiceTasks {
         spec: service.spec,
         tasks: &service.tasks,
         message: service.message.as_deref(),

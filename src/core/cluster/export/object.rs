@@ -5,7 +5,7 @@ use std::fmt::Write;
 
 use crate::cluster::BUILT_IN_NETWORKS;
 use crate::cluster::export::scalar::{cpus, list, memory, scalar};
-use crate::cluster::{Cluster, Network, Service, Task, TaskState};
+use crate::cluster::{Cluster, ListedService, ListedTask, Network, TaskState};
 use crate::swarm::spec::{GenericResource, Mode, PortConfig, Reservations};
 use crate::value::keyword::ServiceMode;
 
@@ -70,7 +70,7 @@ pub(super) fn services(cluster: &Cluster, out: &mut String) {
 }
 
 /// Formats a service in the inventory's short form, such as `image: nginx, replicas: 2`.
-fn service(service: &Service) -> String {
+fn service(service: &ListedService) -> String {
     let task = &service.spec.task_template;
     let mut fields = Vec::new();
     let image = &task.container_spec.image;
@@ -187,6 +187,6 @@ pub(super) fn tasks(cluster: &Cluster, names: &[String], out: &mut String) {
     block("tasks", "[]", &lines, out);
 }
 
-fn is_history(task: &Task) -> bool {
+fn is_history(task: &ListedTask) -> bool {
     task.desired > TaskState::Complete && task.state > TaskState::Running
 }

@@ -1,7 +1,7 @@
 //! Reads the `firewall` of a node.
 
 use crate::cluster::Firewall;
-use crate::cluster::firewall::{Allow, Peer, Policy, Ports, Transport};
+use crate::cluster::firewall::{Allow, FirewallAction, Peer, Ports, Transport};
 use crate::cluster::inventory::keys::{ALLOW, FIREWALL};
 use crate::cluster::inventory::reader::{InventoryReader, plain};
 use crate::source::Spanned;
@@ -14,8 +14,8 @@ pub(super) fn read(reader: &mut InventoryReader, node: &Node) -> Firewall {
     } else {
         let record = reader.record("firewall", node, &FIREWALL);
         let default = reader.word(record, "default", &["deny", "allow"], |word| match word {
-            "deny" => Some(Policy::Deny),
-            "allow" => Some(Policy::Allow),
+            "deny" => Some(FirewallAction::Deny),
+            "allow" => Some(FirewallAction::Allow),
             _ => None,
         });
         (default, reader.items("allow", record.get("allow")))

@@ -4,7 +4,7 @@
 use crate::cluster::inventory::keys::{PUBLISHED, RESERVATIONS, SERVICE};
 use crate::cluster::inventory::node::{cpus, generic, memory, named};
 use crate::cluster::inventory::reader::{InventoryReader, InventoryRecord};
-use crate::cluster::{Amount, Generic, Kind, Problem, Service};
+use crate::cluster::{Amount, Generic, Kind, ListedService, Problem};
 use crate::source::{Named, Spanned, ValueLocation};
 use crate::swarm::spec::{
     DiscreteResource, EndpointSpec, GenericResource, Mode, NetworkAttachment, Placement,
@@ -13,7 +13,7 @@ use crate::swarm::spec::{
 use crate::value::keyword::ServiceMode;
 use crate::yaml::{Node, Value};
 
-pub(super) fn all(reader: &mut InventoryReader, node: Option<&Node>) -> Vec<Named<Service>> {
+pub(super) fn all(reader: &mut InventoryReader, node: Option<&Node>) -> Vec<Named<ListedService>> {
     if let Some(list) = node.and_then(Node::as_list) {
         return list.iter().filter_map(|it| listed(reader, it)).collect();
     }
@@ -22,36 +22,36 @@ pub(super) fn all(reader: &mut InventoryReader, node: Option<&Node>) -> Vec<Name
 }
 
 /// Like [`inspected`], but reports an invalid service to `reader`.
-fn listed(reader: &mut InventoryReader, node: &Node) -> Option<Named<Service>> {
+fn listed(reader: &mut InventoryReader, node: &Node) -> Option<Named<ListedService>> {
     inspected(node).map_err(|it| reader.problems.push(it)).ok()
 }
 
 /// Reads a service in the format of `docker service inspect`.
-pub(super) fn inspected(node: &Node) -> Result<Named<Service>, Problem> {
+pub(super) fn inspected(node: &Node) -> Result<Named<ListedService>, Problem> {
     let value = read(node)?;
     let name = Spanned::new(value.spec.name.clone(), ValueLocation::at(node.span()));
     Ok(Named { name, value })
 }
 
-fn one(reader: &mut InventoryReader, name: &str, node: &Node) -> Option<Service> {
+fn one(reader: &mut InventoryReader, name: &str, node: &Node) -> Option<ListedService> {
     let is_full = ["Spec", "TaskTemplate", "Mode"].iter().any(|it| node.get(it).is_some());
     let mut service = if is_full { full(reader, node)? } else { short(reader, name, node) };
     name.clone_into(&mut service.spec.name);
     Some(service)
 }
 
-fn full(reader: &mut InventoryReader, node: &Node) -> Option<Service> {
+fn full(reader: &mut InventoryReader, node: &Node) -> Option<ListedService> {
     read(node).map_err(|it| reader.problems.push(it)).ok()
 }
 
-fn read(node: &Node) -> Result<Service, Problem> {
+fn read(node: &Node) -> Result<ListedService, Problem> {
     let spec = node.get("Spec").unwrap_or(node);
     let spec = serde_json::from_value::<ServiceSpec>(json(spec)).map_err(|error| {
         let message = format!("{}: {error}", Kind::BadSpec);
         Problem::new(Kind::BadSpec, node.span()).with_message(message)
     })?;
     let id = node.get("ID").and_then(Node::as_text).unwrap_or_default().to_owned();
-    Ok(Service { spec, id, is_short: false })
+    Ok(ListedService { spec, id, is_short: false })
 }
 
 /// Converts a YAML tree to JSON, omitting null fields. The YAML parser limits the recursion depth.
@@ -79,7 +79,7 @@ fn json(node: &Node) -> serde_json::Value {
 ///
 /// The short form describes another service of the swarm well enough to place tasks around it. `is_short` records that
 /// the omitted fields are unknown, and not unset. The spec gets no name here, and `name` only appears in errors.
-fn short(reader: &mut InventoryReader, name: &str, node: &Node) -> Service {
+fn short(reader: &mut InventoryReader, name: &str, node: &Node) -> ListedService {
     let record = reader.record(name, node, &SERVICE);
     let mut task_template = TaskSpec {
         placement: Some(Placement {
@@ -105,7 +105,7 @@ fn short(reader: &mut InventoryReader, name: &str, node: &Node) -> Service {
 
     let mode = mode(reader, record);
     let spec = ServiceSpec { task_template, mode, endpoint_spec, ..ServiceSpec::default() };
-    Service { spec, id: String::new(), is_short: true }
+    ListedService { spec, id: String::new(), is_short: true }
 }
 
 fn values(texts: Vec<Spanned<String>>) -> Vec<String> {

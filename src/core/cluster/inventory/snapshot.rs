@@ -2,7 +2,9 @@
 
 use crate::cluster::inventory::service;
 use crate::cluster::snapshot::READABLE_SCHEMAS;
-use crate::cluster::{Cluster, Network, Problem, Service, Settings, Task, TaskState, inspect};
+use crate::cluster::{
+    Cluster, ListedService, ListedTask, Network, Problem, Settings, TaskState, inspect,
+};
 use crate::source::{Named, Spanned, ValueLocation};
 use crate::yaml::{Node, Value};
 use rustc_hash::FxHashMap;
@@ -34,7 +36,11 @@ pub(super) fn cluster(root: &Node) -> (Cluster, Vec<Problem>) {
 }
 
 /// Reads the services, with the names of their networks instead of the IDs.
-fn services(items: &[Node], networks: &[Node], problems: &mut Vec<Problem>) -> Vec<Named<Service>> {
+fn services(
+    items: &[Node],
+    networks: &[Node],
+    problems: &mut Vec<Problem>,
+) -> Vec<Named<ListedService>> {
     let mut services = Vec::new();
     for item in items {
         match service::inspected(item) {
@@ -52,7 +58,7 @@ fn services(items: &[Node], networks: &[Node], problems: &mut Vec<Problem>) -> V
     services
 }
 
-fn tasks(items: &[Node], services: &[Named<Service>], cluster: &Cluster) -> Vec<Task> {
+fn tasks(items: &[Node], services: &[Named<ListedService>], cluster: &Cluster) -> Vec<ListedTask> {
     let ids: FxHashMap<&str, &str> =
         services.iter().map(|it| (it.value.id.as_str(), it.name.value.as_str())).collect();
     let nodes: FxHashMap<&str, usize> =
@@ -119,7 +125,7 @@ fn task(
     item: &Node,
     service_names: &FxHashMap<&str, &str>,
     node_indexes: &FxHashMap<&str, usize>,
-) -> Option<Task> {
+) -> Option<ListedTask> {
     let service = service_names.get(text(item, "ServiceID"))?;
     let node_id =
         item.get("NodeID").filter(|field| field.as_text().is_some_and(|id| !id.is_empty()))?;
@@ -133,7 +139,7 @@ fn task(
     };
 
     let place = ValueLocation::at(item.span());
-    Some(Task {
+    Some(ListedTask {
         service: Spanned::new((*service).to_owned(), place),
         node: named(node_id),
         node_index: node_indexes.get(node_id.as_text().unwrap_or_default()).copied(),

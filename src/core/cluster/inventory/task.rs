@@ -2,7 +2,7 @@
 
 use crate::cluster::inventory::keys::TASK;
 use crate::cluster::inventory::reader::{InventoryReader, InventoryRecord};
-use crate::cluster::{Cluster, Kind, Task, TaskState};
+use crate::cluster::{Cluster, Kind, ListedTask, TaskState};
 use crate::source::Spanned;
 use crate::yaml::Node;
 use rustc_hash::FxHashMap;
@@ -31,7 +31,7 @@ pub(super) fn all(
     reader: &mut InventoryReader,
     node: Option<&Node>,
     cluster: &Cluster,
-) -> Vec<Task> {
+) -> Vec<ListedTask> {
     let nodes = node_indexes(cluster);
     let services: Option<BTreeSet<&str>> = cluster
         .services
@@ -39,7 +39,7 @@ pub(super) fn all(
         .map(|listed| listed.iter().map(|it| it.name.value.as_str()).collect());
 
     let items = reader.items("tasks", node);
-    let mut tasks: Vec<Task> = items.iter().filter_map(|it| read_task(reader, it)).collect();
+    let mut tasks: Vec<ListedTask> = items.iter().filter_map(|it| read_task(reader, it)).collect();
     for task in &mut tasks {
         task.node_index = nodes.get(task.node.value.as_str()).copied();
         if task.node_index.is_none() {
@@ -59,12 +59,12 @@ pub(super) fn all(
 
 /// Reads an item of the inventory's `tasks`, such as `{service: shop_web, node: web1}`. The caller looks up its
 /// `node_index`.
-fn read_task(reader: &mut InventoryReader, node: &Node) -> Option<Task> {
+fn read_task(reader: &mut InventoryReader, node: &Node) -> Option<ListedTask> {
     let record = reader.record("tasks", node, &TASK);
     // `record` reports an item of the wrong type, so don't report its keys as missing too.
     node.as_map()?;
     let max_slot = i64::MAX as u64;
-    let task = Task {
+    let task = ListedTask {
         service: required(reader, record, "service", node)?,
         node: required(reader, record, "node", node)?,
         node_index: None,

@@ -1,7 +1,7 @@
 //! Tests for reading inventories and for the problems that are reported.
 
 use super::json_schema;
-use crate::cluster::firewall::{Policy, Ports, Transport};
+use crate::cluster::firewall::{FirewallAction, Ports, Transport};
 use crate::cluster::{Amount, Availability, Cluster, NodeStatus, Problem, TaskState};
 use crate::source::SourceId;
 use crate::swarm::spec::{Mode, ReplicatedMode};
@@ -85,7 +85,7 @@ fn reads_a_full_inventory() {
     assert_eq!(plugins.collect::<Vec<_>>(), ["Volume/local", "Network/overlay"]);
     let firewall = worker.firewall.as_ref().expect("a firewall");
     let port = |port| Ports::Of(Transport::Tcp, port..=port);
-    assert_eq!(firewall.default.value, Policy::Deny);
+    assert_eq!(firewall.default.value, FirewallAction::Deny);
     assert!(firewall.lets_in(Some(("worker-2", "")), &port(2377)));
     assert!(firewall.lets_in(None, &port(80)) && !firewall.lets_in(None, &port(2377)));
     assert_eq!(lost.availability.value, Availability::Drain);

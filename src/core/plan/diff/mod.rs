@@ -45,7 +45,7 @@ use crate::source::Span;
 use crate::stack::Stack;
 use crate::swarm::manager::is_from_guessed_name;
 use crate::swarm::spec::Specs;
-use crate::swarm::validate::{Refusal, Refused};
+use crate::swarm::validate::{Refused, SpecRefusal};
 
 /// The input of [`diff`].
 #[derive(Clone, Copy, Debug)]
@@ -68,10 +68,10 @@ impl Request<'_> {
     /// depend neither on an unknown `${NAME}` nor on a stack name that we have only guessed.
     fn first_certain(
         &self,
-        refusals: Vec<Refusal>,
+        refusals: Vec<SpecRefusal>,
         name: &str,
         labels: &BTreeMap<String, String>,
-    ) -> Option<Refusal> {
+    ) -> Option<SpecRefusal> {
         // Another stack file or an earlier step of the deploy may repair the object.
         if !self.stack.unknown.reaches_docker_unchanged() {
             return None;
@@ -97,7 +97,7 @@ pub struct Diff<'a> {
     /// The specs that the deploy sends.
     pub specs: &'a Specs,
     /// All five steps, in Docker's order.
-    pub steps: Vec<Step>,
+    pub steps: Vec<DiffStep>,
     /// The point at which the deploy fails, or `None` if Docker rejects nothing.
     pub halt: Option<Halt>,
     /// The objects that are no longer in the stack file but stay in the swarm.
@@ -110,7 +110,7 @@ pub struct Diff<'a> {
 
 /// One step of a deploy.
 #[derive(Clone, Debug)]
-pub struct Step {
+pub struct DiffStep {
     pub stage: Stage,
     /// The changes, sorted by name. Docker applies them in random order, except when pruning.
     pub changes: Vec<Change>,

@@ -12,14 +12,14 @@ use crate::plan::diff::services::{self, name};
 use crate::plan::diff::steps::problems;
 use crate::plan::diff::users::users;
 use crate::plan::diff::{
-    Change, Field, FieldNote, Object, Outcome, Remark, Request, Stage, Step, normal,
+    Change, DiffStep, Field, FieldNote, Object, Outcome, Remark, Request, Stage, normal,
 };
-use crate::plan::effect::{self, Effect, Row, Unit};
+use crate::plan::effect::{self, FieldEffect, Row, Unit};
 use crate::source::{Named, Span};
 use crate::stack::model::{Text, text};
 use crate::stack::{self, FileObject};
 use crate::swarm::spec::{Driver, Map};
-use crate::swarm::validate::{self, Refusal};
+use crate::swarm::validate::{self, SpecRefusal};
 use crate::value::namespace::Namespace;
 
 /// Selects secrets or configs, which are compared in the same way.
@@ -36,7 +36,7 @@ struct SentObject<'a> {
     content: Content,
     driver: Option<&'a Driver>,
     templating: Option<&'a Driver>,
-    refusal: Option<Refusal>,
+    refusal: Option<SpecRefusal>,
 }
 
 /// Returns what the deploy does with each network of the stack: it keeps or creates it, or fails.
@@ -200,7 +200,7 @@ fn object_change(
 
 /// Adapts the `steps` to a wrapper such as `docker-sdp`, which might give each edited secret and config a new name.
 /// Docker then accepts the object, and restarts the services that use it.
-pub(super) fn allow_for_renames(request: &Request, steps: &mut [Step]) {
+pub(super) fn allow_for_renames(request: &Request, steps: &mut [DiffStep]) {
     let mut restarted = BTreeSet::new();
     // The services come after the secrets and configs.
     for change in steps.iter_mut().flat_map(|it| &mut it.changes) {
@@ -310,8 +310,8 @@ fn shown(content: &Content) -> Option<Value> {
 fn field(table: &'static [Row], difference: Difference, span: Option<Span>) -> Field {
     let row = effect::find(table, &difference.field);
     let outcome = match row.map(|it| it.effect) {
-        Some(Effect::InPlace) => Outcome::InPlace,
-        Some(Effect::Refused) => Outcome::Fails,
+        Some(FieldEffect::InPlace) => Outcome::InPlace,
+        Some(FieldEffect::Refused) => Outcome::Fails,
         _ => Outcome::Ignored,
     };
 

@@ -6,7 +6,7 @@ use crate::image;
 use crate::plan::diff::services::ServicePair;
 use crate::plan::diff::{Change, Outcome, Remark, tasks};
 use crate::plan::existing::compare_template;
-use crate::rollout::Effect;
+use crate::rollout::EffectOnTasks;
 use crate::swarm::convert::IMAGE_LABEL;
 use crate::swarm::lifetime::has_health_check;
 use crate::swarm::spec::{ContainerSpec, ServiceSpec, TaskSpec};
@@ -200,7 +200,7 @@ fn is_deployed(pair: &ServicePair, version: &TaskSpec) -> bool {
     // New constraints don't have the effect `Replace`, so they are compared separately.
     let is_same = |new: &ServiceSpec| {
         let compared = compare_template(pair.old, version, new);
-        compared.effect != Effect::Replace
+        compared.effect != EffectOnTasks::Replace
             && shortfall::constraints(&compared.spec) == pair.constraints()
     };
     if !is_retagged(pair, version) {

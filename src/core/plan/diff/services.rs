@@ -11,7 +11,7 @@ use crate::plan::diff::compare::{Difference, compare};
 use crate::plan::diff::tasks::TasksByService;
 use crate::plan::diff::unknown::{self, SpecDifferences};
 use crate::plan::diff::{Field, FieldNote, Keyed, Outcome, normal, place, revealed, tasks};
-use crate::plan::effect::{self, Effect, Row};
+use crate::plan::effect::{self, FieldEffect, Row};
 use crate::plan::stored_spec::as_replaced;
 use crate::rollout;
 use crate::source::Named;
@@ -75,8 +75,8 @@ impl ServicePair<'_> {
         let before = self.before();
         let after = normal::service(self.new, self.new);
         let certain = unknown::differences(self, &before, &after).certain;
-        rollout::effect(&before, &after) != rollout::Effect::Replace
-            && certain.iter().any(|it| effect_of(it) == Effect::Restart)
+        rollout::effect(&before, &after) != rollout::EffectOnTasks::Replace
+            && certain.iter().any(|it| effect_of(it) == FieldEffect::Restart)
             && before.task_template.placement == after.task_template.placement
     }
 
@@ -104,7 +104,7 @@ impl ServicePair<'_> {
         // If the tag has been looked up, it points to the running image. Otherwise it may point to another.
         let is_resolved = self.new.task_template.container_spec.image.contains('@');
         let outcome = if is_resolved { Outcome::InPlace } else { Outcome::Unknown };
-        Some(Field { outcome, ..self.field(difference, rollout::Effect::Replace) })
+        Some(Field { outcome, ..self.field(difference, rollout::EffectOnTasks::Replace) })
     }
 
     /// Returns the changed fields, each with its effect on the tasks, and the names of the unknown
@@ -134,9 +134,12 @@ impl ServicePair<'_> {
         // `rollout::effect` would take `app:${TAG}` for another image, and so for a restart. If there are open
         // differences and no certain one restarts the tasks, judge the certain fields as if the tasks were kept.
         let is_restart_open =
-            !open.is_empty() && !certain.iter().any(|it| effect_of(it) == Effect::Restart);
-        let overall =
-            if is_restart_open { rollout::Effect::Keep } else { rollout::effect(&before, &after) };
+            !open.is_empty() && !certain.iter().any(|it| effect_of(it) == FieldEffect::Restart);
+        let overall = if is_restart_open {
+            rollout::EffectOnTasks::Keep
+        } else {
+            rollout::effect(&before, &after)
+        };
 
         let mut fields: Vec<Field> =
             certain.into_iter().map(|it| self.field(it, overall)).collect();
@@ -174,7 +177,7 @@ impl ServicePair<'_> {
 
     /// Describes a difference between the two specs for a report: its name and place in the stack file, and what it
     /// does to the tasks. `overall` is the effect of the whole update on them.
-    fn field(&self, difference: Difference, overall: rollout::Effect) -> Field {
+    fn field(&self, difference: Difference, overall: rollout::EffectOnTasks) -> Field {
         let row = effect::find(effect::SERVICE, &difference.field);
         let name = row.map_or_else(|| difference.path.clone(), |row| name(row, &difference));
         let (outcome, note) = self.outcome(&difference, effect_of(&difference), overall);
@@ -198,24 +201,26 @@ impl ServicePair<'_> {
     fn outcome(
         &self,
         difference: &Difference,
-        effect: Effect,
-        overall: rollout::Effect,
+        effect: FieldEffect,
+        overall: rollout::EffectOnTasks,
     ) -> (Outcome, Option<FieldNote>) {
         match effect {
-            Effect::Refused => (Outcome::Fails, None),
-            Effect::Ignored => (Outcome::Ignored, None),
-            Effect::InPlace => (Outcome::InPlace, None),
-            Effect::Scale => (Outcome::Scale, self.scaling()),
+            FieldEffect::Refused => (Outcome::Fails, None),
+            FieldEffect::Ignored => (Outcome::Ignored, None),
+            FieldEffect::InPlace => (Outcome::InPlace, None),
+            FieldEffect::Scale => (Outcome::Scale, self.scaling()),
             // A job starts a new run with each update, so its tasks are never kept.
-            Effect::Restart if self.new.mode.is_job() => (Outcome::Restart, None),
+            FieldEffect::Restart if self.new.mode.is_job() => (Outcome::Restart, None),
             // If the placement changes too, Swarm keeps the tasks on matching nodes without comparing their ports.
-            Effect::Restart if overall == rollout::Effect::KeepWhereAllowed => {
+            FieldEffect::Restart if overall == rollout::EffectOnTasks::KeepWhereAllowed => {
                 (Outcome::InPlace, Some(FieldNote::BesidePlacement))
             }
-            Effect::Restart => (Outcome::Restart, restart_note(difference)),
+            FieldEffect::Restart => (Outcome::Restart, restart_note(difference)),
             // Another field, such as the image, replaces all tasks anyway.
-            Effect::WhereAllowed if overall == rollout::Effect::Replace => (Outcome::Restart, None),
-            Effect::WhereAllowed => self.placement(&difference.field),
+            FieldEffect::WhereAllowed if overall == rollout::EffectOnTasks::Replace => {
+                (Outcome::Restart, None)
+            }
+            FieldEffect::WhereAllowed => self.placement(&difference.field),
         }
     }
 
@@ -279,8 +284,8 @@ pub(crate) fn changed_keys(old: &ServiceSpec, new: &ServiceSpec) -> Vec<String> 
 }
 
 /// Returns the effect of changing a field of a service.
-pub(super) fn effect_of(it: &Difference) -> Effect {
-    effect::find(effect::SERVICE, &it.field).map_or(Effect::Restart, |it| it.effect)
+pub(super) fn effect_of(it: &Difference) -> FieldEffect {
+    effect::find(effect::SERVICE, &it.field).map_or(FieldEffect::Restart, |it| it.effect)
 }
 
 fn constraints(spec: &ServiceSpec) -> Vec<String> {

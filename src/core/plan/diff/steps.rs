@@ -9,12 +9,12 @@ use crate::cluster::running::DeployedState;
 use crate::plan::diff::objects::{self, DataKind};
 use crate::plan::diff::tasks::TasksByService;
 use crate::plan::diff::{
-    Change, Diff, Halt, Object, Outcome, Request, Stage, Step, leftovers, rename, tasks, update,
+    Change, Diff, DiffStep, Halt, Object, Outcome, Request, Stage, leftovers, rename, tasks, update,
 };
 use crate::sentence::Sentence;
 use crate::source::Named;
 use crate::stack::refused::Refused;
-use crate::stack::{self, Problem};
+use crate::stack::{self, StackProblem};
 use crate::swarm::spec::{ServiceSpec, Specs};
 use crate::swarm::unknown;
 use crate::value::image;
@@ -31,7 +31,7 @@ pub(super) struct DiffContext<'a> {
     /// The service definitions in the stack file, by key.
     pub(super) written: FxHashMap<&'a str, &'a Named<stack::Service>>,
     /// The errors that the Docker CLI reports when it converts a service to a spec, each with its problem, by key.
-    pub(super) unconverted: FxHashMap<&'a str, (Sentence, &'a Problem)>,
+    pub(super) unconverted: FxHashMap<&'a str, (Sentence, &'a StackProblem)>,
     /// Why the manager refuses a port whose number is unknown, by the key of its service.
     pub(super) refused_variable_ports: FxHashMap<&'a str, Refused>,
     /// The running services, by published port and protocol.
@@ -83,7 +83,8 @@ impl<'a> DiffContext<'a> {
     /// Returns the changes in each stage of `docker stack deploy`, the stage at which it fails, and the objects and
     /// volumes that it leaves behind.
     pub(super) fn diff(&self) -> Diff<'a> {
-        let mut steps: Vec<Step> = Stage::ALL.into_iter().map(|stage| self.step(stage)).collect();
+        let mut steps: Vec<DiffStep> =
+            Stage::ALL.into_iter().map(|stage| self.step(stage)).collect();
         // A program that runs in place of `docker`, such as `docker-sdp`, might rename edited secrets and configs.
         if self.request.stack.context.builds.wrapper.is_some() {
             objects::allow_for_renames(&self.request, &mut steps);
@@ -101,7 +102,7 @@ impl<'a> DiffContext<'a> {
         Diff { name, running, specs, steps, halt, left, volumes, tags: tags(specs) }
     }
 
-    fn step(&self, stage: Stage) -> Step {
+    fn step(&self, stage: Stage) -> DiffStep {
         let changes = match stage {
             Stage::Prune => self.prune(),
             Stage::Networks => self.networks(),
@@ -109,7 +110,7 @@ impl<'a> DiffContext<'a> {
             Stage::Configs => objects::changes(&self.request, DataKind::Config),
             Stage::Services => update::changes(self),
         };
-        Step { stage, changes }
+        DiffStep { stage, changes }
     }
 
     fn prune(&self) -> Vec<Change> {
@@ -142,7 +143,7 @@ impl<'a> DiffContext<'a> {
 }
 
 /// Returns the first error that the Docker CLI reports when it converts each service, by key.
-fn conversion_errors(stack: &stack::Stack) -> FxHashMap<&str, (Sentence, &Problem)> {
+fn conversion_errors(stack: &stack::Stack) -> FxHashMap<&str, (Sentence, &StackProblem)> {
     let mut errors = FxHashMap::default();
     for problem in problems(stack, Stage::Services) {
         if let Some(service) = &problem.service
@@ -194,7 +195,7 @@ pub(super) fn unchanged<'a>(
             }
             Stage::Services => specs.services.iter().map(service).collect(),
         };
-        Step { stage, changes }
+        DiffStep { stage, changes }
     };
 
     let steps = Stage::ALL.map(step).into();
@@ -211,18 +212,18 @@ fn tags(specs: &Specs) -> usize {
 }
 
 /// Returns the problems that make the Docker CLI fail at the start of `stage`.
-pub(super) fn problems(stack: &stack::Stack, stage: Stage) -> impl Iterator<Item = &Problem> {
+pub(super) fn problems(stack: &stack::Stack, stage: Stage) -> impl Iterator<Item = &StackProblem> {
     let step = match stage {
         Stage::Prune => None,
-        Stage::Networks => Some(stack::Step::Networks),
-        Stage::Secrets => Some(stack::Step::Secrets),
-        Stage::Configs => Some(stack::Step::Configs),
-        Stage::Services => Some(stack::Step::Services),
+        Stage::Networks => Some(stack::RefusingStep::Networks),
+        Stage::Secrets => Some(stack::RefusingStep::Secrets),
+        Stage::Configs => Some(stack::RefusingStep::Configs),
+        Stage::Services => Some(stack::RefusingStep::Services),
     };
 
     // Another file or an earlier step may repair the stack.
     let is_certain = stack.unknown.reaches_docker_unchanged();
-    let refused = move |problem: &&Problem| {
+    let refused = move |problem: &&StackProblem| {
         is_certain && problem.refusal.as_ref().is_some_and(|it| Some(it.step) == step)
     };
     stack.problems.iter().chain(&stack.incomplete).filter(refused)

@@ -6,12 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::FxHashMap;
 
 use crate::cluster::running::{RunningTask, TaskActivity, Tasks, shortfall};
-use crate::cluster::{Availability, Cluster, Node, NodeStatus, Task};
+use crate::cluster::{Availability, Cluster, ListedTask, Node, NodeStatus};
 use crate::plan::diff::normal;
 use crate::plan::diff::services::ServicePair;
 use crate::plan::diff::steps::DiffContext;
 use crate::plan::existing;
-use crate::rollout::{self, Effect};
+use crate::rollout::{self, EffectOnTasks};
 use crate::swarm::spec::{Mode, ServiceSpec, TaskSpec};
 use crate::value::constraint::{self, Constraint};
 
@@ -27,7 +27,7 @@ struct CurrentTask<'a> {
 }
 
 /// The cluster's tasks by service name, or `None` if the tasks are unknown.
-pub(super) type TasksByService<'a> = Option<FxHashMap<&'a str, Vec<&'a Task>>>;
+pub(super) type TasksByService<'a> = Option<FxHashMap<&'a str, Vec<&'a ListedTask>>>;
 
 /// Groups the tasks of some `services`, to avoid scanning all tasks for each of them.
 pub(super) fn by_service<'a>(
@@ -35,7 +35,8 @@ pub(super) fn by_service<'a>(
     services: impl Iterator<Item = &'a str>,
 ) -> TasksByService<'a> {
     let tasks = cluster?.tasks.as_ref()?;
-    let mut listed: FxHashMap<&str, Vec<&Task>> = services.map(|it| (it, Vec::new())).collect();
+    let mut listed: FxHashMap<&str, Vec<&ListedTask>> =
+        services.map(|it| (it, Vec::new())).collect();
     if !listed.is_empty() {
         for task in tasks {
             if let Some(group) = listed.get_mut(task.service.value.as_str()) {
@@ -152,13 +153,14 @@ pub(super) fn replaced(pair: &ServicePair) -> Option<u64> {
     let constraints = pair.constraints();
     // With `KeepWhereAllowed`, only the tasks on nodes that no longer match are replaced. If their nodes come from a
     // simulation instead of a real swarm, that number would be a guess.
-    if effect_on_service == Effect::KeepWhereAllowed && depends_on_guessed_nodes(pair, &constraints)
+    if effect_on_service == EffectOnTasks::KeepWhereAllowed
+        && depends_on_guessed_nodes(pair, &constraints)
     {
         return None;
     }
 
     // Cache the effects: comparing specs is slow, and many tasks share a template.
-    let mut effects: Vec<(Option<&TaskSpec>, Effect)> = vec![(None, effect_on_service)];
+    let mut effects: Vec<(Option<&TaskSpec>, EffectOnTasks)> = vec![(None, effect_on_service)];
     let mut effect_on = |template| {
         if let Some((_, known)) = effects.iter().find(|(other, _)| *other == template) {
             return *known;
@@ -184,48 +186,50 @@ pub(super) fn replaced(pair: &ServicePair) -> Option<u64> {
 fn is_replaced(
     pair: &ServicePair,
     node: Option<&Node>,
-    effect: Effect,
+    effect: EffectOnTasks,
     constraints: &[String],
 ) -> Option<bool> {
     let is_global = matches!(pair.new.mode, Mode::Global(_));
     match effect {
-        Effect::Keep => Some(false),
+        EffectOnTasks::Keep => Some(false),
         // A task of a global service stops if its node no longer matches, and gets no successor.
         _ if is_global && !is_allowed(node, constraints) => Some(false),
         // Swarm does not update a global service on a paused node.
         _ if is_global && node.is_some_and(|it| it.availability.value == Availability::Pause) => {
             Some(false)
         }
-        Effect::Replace => Some(true),
-        Effect::KeepWhereAllowed if is_global => Some(false),
-        Effect::KeepWhereAllowed if pair.cluster.is_some() => Some(!is_allowed(node, constraints)),
+        EffectOnTasks::Replace => Some(true),
+        EffectOnTasks::KeepWhereAllowed if is_global => Some(false),
+        EffectOnTasks::KeepWhereAllowed if pair.cluster.is_some() => {
+            Some(!is_allowed(node, constraints))
+        }
         // The nodes are unknown, but the new constraints contradict the old ones, so no task can stay.
-        Effect::KeepWhereAllowed if leaves_all_nodes(pair) => Some(true),
-        Effect::KeepWhereAllowed => None,
+        EffectOnTasks::KeepWhereAllowed if leaves_all_nodes(pair) => Some(true),
+        EffectOnTasks::KeepWhereAllowed => None,
     }
 }
 
 /// Returns the effect of the update on a task with this template, or with the service's if it is
 /// `None`.
-fn effect(pair: &ServicePair, template: Option<&TaskSpec>, after: &ServiceSpec) -> Effect {
+fn effect(pair: &ServicePair, template: Option<&TaskSpec>, after: &ServiceSpec) -> EffectOnTasks {
     let effect = match template {
-        _ if pair.restarts_for_any_value() => Effect::Replace,
+        _ if pair.restarts_for_any_value() => EffectOnTasks::Replace,
         None => rollout::effect(&pair.before(), after),
         Some(template) => existing::compare_template(pair.old, template, pair.new).effect,
     };
-    if effect == Effect::KeepWhereAllowed && are_all_unplaced(pair) {
-        Effect::Replace
+    if effect == EffectOnTasks::KeepWhereAllowed && are_all_unplaced(pair) {
+        EffectOnTasks::Replace
     } else {
         effect
     }
 }
 
 /// Like [`replaced`], for a service whose tasks are not listed.
-fn replaced_by_replicas(pair: &ServicePair, effect: Effect) -> Option<u64> {
+fn replaced_by_replicas(pair: &ServicePair, effect: EffectOnTasks) -> Option<u64> {
     let replicas = wanted(&pair.old.spec)?;
     match effect {
-        Effect::Keep => Some(0),
-        Effect::KeepWhereAllowed if !leaves_all_nodes(pair) => None,
+        EffectOnTasks::Keep => Some(0),
+        EffectOnTasks::KeepWhereAllowed if !leaves_all_nodes(pair) => None,
         _ => Some(replicas.min(wanted(pair.new).unwrap_or(replicas))),
     }
 }
@@ -294,7 +298,7 @@ fn in_cluster<'a>(
     listed: &TasksByService<'a>,
 ) -> Option<Vec<CurrentTask<'a>>> {
     let tasks = listed.as_ref()?.get(service).into_iter().flatten().copied();
-    let present = |task: &'a Task| {
+    let present = |task: &'a ListedTask| {
         let node = task.node_index.and_then(|at| cluster.nodes.get(at)).map(|it| &it.value);
         let is_node_down = node.is_some_and(|it| it.state.value == NodeStatus::Down);
         let activity = TaskActivity::new(task.state, task.desired, is_node_down);

@@ -7,7 +7,7 @@ use serde_json::Value;
 use crate::plan::diff::compare::{Difference, compare};
 use crate::plan::diff::normal;
 use crate::plan::diff::services::{ServicePair, effect_of};
-use crate::plan::effect::{self, Effect};
+use crate::plan::effect::{self, FieldEffect};
 use crate::stack::placeholder::Placeholders;
 use crate::swarm::spec::ServiceSpec;
 use crate::swarm::unknown::{fill, may_equal};
@@ -103,7 +103,7 @@ fn is_open(difference: &Difference, names: &Placeholders) -> bool {
     if !names.occur_in(&text(difference)) {
         return false;
     }
-    if matches!(effect_of(difference), Effect::WhereAllowed | Effect::Scale) {
+    if matches!(effect_of(difference), FieldEffect::WhereAllowed | FieldEffect::Scale) {
         return true;
     }
 

@@ -12,7 +12,7 @@ use crate::stack::StackProblemDetails;
 use crate::swarm::facts::ServiceFacts;
 use crate::swarm::newer;
 use crate::swarm::spec::{Mode, ServiceSpec, TaskSpec};
-use crate::swarm::validate::{self, Refusal, Refused, Subject};
+use crate::swarm::validate::{self, Refused, SpecRefusal, Subject};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 pub(super) fn changes(context: &DiffContext) -> Vec<Change> {
     // The conflicts between the stack's own services, such as a port that two of them publish. Reversed, so that the
     // first conflict of each service wins.
-    let clashes: BTreeMap<String, Refusal> =
+    let clashes: BTreeMap<String, SpecRefusal> =
         (validate::stack(context.request.specs).into_iter().rev())
             .filter_map(|it| match it.subject {
                 Subject::Service(key) => Some((key, it.refusal)),
@@ -46,7 +46,7 @@ fn service_change(
     context: &DiffContext,
     key: &str,
     new: &ServiceSpec,
-    clashes: &BTreeMap<String, Refusal>,
+    clashes: &BTreeMap<String, SpecRefusal>,
 ) -> Change {
     let request = &context.request;
     // An older Engine ignores the fields that its API does not have.
@@ -143,7 +143,7 @@ fn first_error(
     key: &str,
     new: &ServiceSpec,
     pair: Option<&ServicePair>,
-    clash: Option<&Refusal>,
+    clash: Option<&SpecRefusal>,
     change: &mut Change,
 ) -> Option<Sentence> {
     let request = &context.request;

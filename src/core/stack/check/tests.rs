@@ -8,7 +8,7 @@ use crate::stack::check::{
 };
 use crate::stack::fact::StackProblemDetails;
 use crate::stack::keys::{NEWEST, json_schema};
-use crate::stack::problem::Problem;
+use crate::stack::problem::StackProblem;
 use crate::stack::support;
 use crate::value::release::Release;
 use crate::yaml::{Entry, Key, Map, Node, Value};
@@ -280,7 +280,7 @@ fn forbidden_keys_are_found_whatever_they_hold() {
     assert_eq!(keys.collect::<Vec<_>>(), ["web.extends", "db.cpuset"]);
 }
 
-fn forbidden(root: &Node) -> Vec<Problem> {
+fn forbidden(root: &Node) -> Vec<StackProblem> {
     let mut problems = Vec::new();
     support::forbidden(root, 0, Release::default(), &mut problems);
     problems

@@ -30,7 +30,7 @@ use crate::source::{Files, Named, SourceId, SourceMapping, Sources, Spanned, Val
 use crate::stack::environment::Environment;
 use crate::stack::fact::StackProblemDetails;
 use crate::stack::model::{FileObject, Network, Service, Volume};
-use crate::stack::problem::{FileStep, Problem, Step};
+use crate::stack::problem::{FileStep, RefusingStep, StackProblem};
 use crate::stack::unknown::UnknownValues;
 use crate::yaml::{Entry, Node};
 
@@ -59,7 +59,7 @@ pub(super) struct StackDecoder<'a> {
     /// The absolute paths of the env files that only the deploy has.
     pub files_elsewhere: &'a mut BTreeSet<String>,
     pub unknown: &'a mut UnknownValues,
-    pub problems: &'a mut Vec<Problem>,
+    pub problems: &'a mut Vec<StackProblem>,
     /// The start and end offsets of spans that already have an error.
     pub reported: FxHashSet<(usize, usize)>,
     pub step: FileStep,
@@ -118,8 +118,8 @@ impl StackDecoder<'_> {
     ) {
         if !self.is_reported(place) {
             let release = self.environment.release();
-            let step = Step::File(self.file, self.step);
-            let mut problem = Problem::new(fact, place);
+            let step = RefusingStep::File(self.file, self.step);
+            let mut problem = StackProblem::new(fact, place);
             problem.service.clone_from(&self.service);
             self.problems.push(problem.refused_at(release, step, field.into()));
         }
@@ -129,7 +129,7 @@ impl StackDecoder<'_> {
     /// has an error.
     pub(super) fn report(&mut self, fact: StackProblemDetails, place: ValueLocation) {
         if !self.is_reported(place) {
-            let mut problem = Problem::new(fact, place);
+            let mut problem = StackProblem::new(fact, place);
             problem.service.clone_from(&self.service);
             self.problems.push(problem);
         }
@@ -137,7 +137,7 @@ impl StackDecoder<'_> {
 
     /// Reports a value that Docker accepts but changes or ignores.
     pub(super) fn note(&mut self, fact: StackProblemDetails, place: ValueLocation) {
-        let mut problem = Problem::new(fact, place);
+        let mut problem = StackProblem::new(fact, place);
         problem.service.clone_from(&self.service);
         self.problems.push(problem);
     }

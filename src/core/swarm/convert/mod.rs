@@ -18,7 +18,9 @@ use std::path::Path;
 use rustc_hash::FxHashMap;
 
 use crate::source::{Files, Named, ValueLocation};
-use crate::stack::{FileObject, Network, Problem, Stack, StackProblemDetails, Step, Volume};
+use crate::stack::{
+    FileObject, Network, RefusingStep, Stack, StackProblem, StackProblemDetails, Volume,
+};
 use crate::swarm::spec::Specs;
 use crate::value::namespace::Namespace;
 use crate::value::release::Release;
@@ -65,7 +67,7 @@ pub struct Input<'a> {
 
 /// Converts a stack. Never fails: returns the specs that could be converted, and a problem for
 /// everything that Docker refuses.
-pub fn convert(input: &Input) -> (Specs, Vec<Problem>) {
+pub fn convert(input: &Input) -> (Specs, Vec<StackProblem>) {
     let mut converter = SpecConverter {
         stack: input.stack,
         namespace: Namespace(input.namespace),
@@ -82,13 +84,16 @@ pub fn convert(input: &Input) -> (Specs, Vec<Problem>) {
 }
 
 /// Checks a stack's name as Docker does.
-pub fn check_name(namespace: &str) -> Option<Problem> {
+pub fn check_name(namespace: &str) -> Option<StackProblem> {
     let trimmed = namespace.trim_matches(|c: char| c.is_whitespace() || c == '"' || c == '\'');
     if !trimmed.is_empty() {
         return None;
     }
     let fact = StackProblemDetails::InvalidStackName { name: namespace.to_owned() };
-    Some(Problem::new(fact, ValueLocation::default()).refused(Release::default(), Step::Name))
+    Some(
+        StackProblem::new(fact, ValueLocation::default())
+            .refused(Release::default(), RefusingStep::Name),
+    )
 }
 
 struct SpecConverter<'a> {
@@ -97,7 +102,7 @@ struct SpecConverter<'a> {
     existing: &'a Existing,
     disk: &'a dyn Files,
     read_data: bool,
-    problems: Vec<Problem>,
+    problems: Vec<StackProblem>,
     /// The service being converted.
     service: String,
     names: Definitions<'a>,
@@ -171,7 +176,8 @@ impl SpecConverter<'_> {
 
     /// Reports a conversion error in the current service.
     fn refuse(&mut self, fact: StackProblemDetails, place: ValueLocation) {
-        let problem = Problem::new(fact, place).refused(self.stack.release, Step::Services);
+        let problem =
+            StackProblem::new(fact, place).refused(self.stack.release, RefusingStep::Services);
         self.problems.push(problem.of_service(&self.service));
     }
 }

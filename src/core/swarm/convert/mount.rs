@@ -3,7 +3,7 @@
 use crate::source::{Named, ValueLocation};
 use crate::stack::fault::MountFault;
 use crate::stack::model::{Mount, Service, Volume, is_true, text};
-use crate::stack::{Object, Problem, StackProblemDetails};
+use crate::stack::{Object, StackProblem, StackProblemDetails};
 use crate::swarm::convert::{SpecConverter, map, owned};
 use crate::swarm::spec::{
     BindOptions, ClusterOptions, ImageOptions, Mount as MountSpec, TmpfsOptions, VolumeDriver,
@@ -86,7 +86,7 @@ impl SpecConverter<'_> {
                 let known = known.clone();
                 let fact =
                     StackProblemDetails::ExternalMissing { object, name, known, scope: None };
-                self.problems.push(Problem::new(fact, volume.name.place));
+                self.problems.push(StackProblem::new(fact, volume.name.place));
             }
         }
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::source::{Named, ValueLocation};
 use crate::stack::field::FieldValue;
 use crate::stack::model::{Attachment, Network, Service, Text, is_true, text};
-use crate::stack::{Object, Problem, Stack, StackProblemDetails, Step};
+use crate::stack::{Object, RefusingStep, Stack, StackProblem, StackProblemDetails};
 use crate::swarm::convert::{SpecConverter, map, owned};
 use crate::swarm::spec::{Ipam, IpamConfig, NetworkAttachment, NetworkSpec, Specs};
 use crate::swarm::validate;
@@ -108,7 +108,9 @@ impl SpecConverter<'_> {
             known: all.map_or_default(|it| it.keys().cloned().collect()),
             scope: (!scope.is_empty()).then_some(scope),
         };
-        self.problems.push(Problem::new(fact, place).refused(self.stack.release, Step::Networks));
+        self.problems.push(
+            StackProblem::new(fact, place).refused(self.stack.release, RefusingStep::Networks),
+        );
     }
 
     /// Returns the networks that a service joins, sorted by their names in the swarm.

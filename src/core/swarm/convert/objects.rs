@@ -2,7 +2,7 @@
 
 use crate::source::{Named, Unreadable};
 use crate::stack::model::{FileObject, is_true, text};
-use crate::stack::{Object, Problem, StackProblemDetails, Step};
+use crate::stack::{Object, RefusingStep, StackProblem, StackProblemDetails};
 use crate::swarm::convert::{SpecConverter, map, owned, path};
 use crate::swarm::spec::{ConfigSpec, Data, Driver, SecretSpec};
 
@@ -25,7 +25,9 @@ impl SpecConverter<'_> {
             };
 
             if driver.is_empty() {
-                let Some(data) = self.data(secret, Object::Secret, Step::Secrets) else { continue };
+                let Some(data) = self.data(secret, Object::Secret, RefusingStep::Secrets) else {
+                    continue;
+                };
                 spec.data = data;
             } else {
                 spec.driver =
@@ -42,7 +44,9 @@ impl SpecConverter<'_> {
         let stack = self.stack;
         let mut specs = Vec::new();
         for config in own(&stack.configs) {
-            let Some(data) = self.data(config, Object::Config, Step::Configs) else { continue };
+            let Some(data) = self.data(config, Object::Config, RefusingStep::Configs) else {
+                continue;
+            };
             specs.push(ConfigSpec {
                 name: self.object_name(config),
                 labels: self.namespace_label(map(&config.labels)),
@@ -67,7 +71,12 @@ impl SpecConverter<'_> {
     ///
     /// `is_strict` means that this is the machine that deploys, so a file that is encrypted, or that Git ignores, is
     /// not assumed to be readable elsewhere.
-    fn data(&mut self, declared: &Named<FileObject>, object: Object, step: Step) -> Option<Data> {
+    fn data(
+        &mut self,
+        declared: &Named<FileObject>,
+        object: Object,
+        step: RefusingStep,
+    ) -> Option<Data> {
         let file = owned(declared.file.as_ref());
         let place = match &declared.file {
             // Without the key `file`, the path has the place of the whole object.
@@ -87,7 +96,7 @@ impl SpecConverter<'_> {
         } else {
             self.disk.size(path(&file)).map(|size| {
                 let fact = StackProblemDetails::FileSize { object, size };
-                self.problems.push(Problem::new(fact, place));
+                self.problems.push(StackProblem::new(fact, place));
                 Data::default()
             })
         };
@@ -107,7 +116,7 @@ impl SpecConverter<'_> {
                 let fact =
                     StackProblemDetails::FileUnreadable { object, path: file, reason, is_ignored };
 
-                let mut problem = Problem::new(fact, place);
+                let mut problem = StackProblem::new(fact, place);
                 if is_refused {
                     problem = problem.refused(self.stack.release, step);
                 }

@@ -2,7 +2,7 @@
 
 use crate::stack::refused::{Amount, HealthTime, TemplateFault, Templated};
 use crate::swarm::spec::{ContainerSpec, HealthConfig, Map, Mount};
-use crate::swarm::validate::refusal::{Field, Refusal, Refused};
+use crate::swarm::validate::refusal::{Field, Refused, SpecRefusal};
 use crate::swarm::validate::template::expand;
 use crate::value::image;
 use rustc_hash::FxHashMap;
@@ -10,7 +10,7 @@ use rustc_hash::FxHashMap;
 /// The shortest non-zero duration in a health check: one millisecond.
 const MIN_HEALTH_DURATION: i64 = 1_000_000;
 
-pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
+pub(crate) fn all(container: &ContainerSpec) -> Vec<SpecRefusal> {
     let mut refusals = env(&container.env);
     let mut targets = Vec::new();
     for (index, mount) in container.mounts.iter().enumerate() {
@@ -25,13 +25,13 @@ pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
     refusals
 }
 
-fn env(entries: &[String]) -> Vec<Refusal> {
+fn env(entries: &[String]) -> Vec<SpecRefusal> {
     let one = |(index, entry): (usize, &String)| {
         let (_, value) = entry.split_once('=')?;
         let fault = expand(value).err()?;
         let field = Field::item("TaskTemplate.ContainerSpec.Env[]", index);
         let of = Templated::Env(entry.clone());
-        Some(Refusal::new(field, Refused::Template { of, fault }))
+        Some(SpecRefusal::new(field, Refused::Template { of, fault }))
     };
     entries.iter().enumerate().filter_map(one).collect()
 }
@@ -40,13 +40,13 @@ fn env(entries: &[String]) -> Vec<Refusal> {
 ///
 /// Swarm expands Go templates such as `{{.Task.Slot}}` in these fields. The manager tries them on a sample task
 /// first, and refuses the service if one fails. `index` is the mount's position in the spec.
-fn check_mount_placeholders(index: usize, mount: &Mount) -> Vec<Refusal> {
+fn check_mount_placeholders(index: usize, mount: &Mount) -> Vec<SpecRefusal> {
     const LABELS: &str = "TaskTemplate.ContainerSpec.Mounts[].VolumeOptions.Labels";
     const OPTIONS: &str = "TaskTemplate.ContainerSpec.Mounts[].VolumeOptions.DriverConfig.Options";
 
     let mut refusals = Vec::new();
     let mut refuse = |path, templated, fault| {
-        refusals.push(Refusal::new(
+        refusals.push(SpecRefusal::new(
             Field::item(path, index),
             Refused::Template { of: templated, fault },
         ));
@@ -81,16 +81,16 @@ fn first_invalid_entry(map: &Map) -> Option<(String, String, TemplateFault)> {
     })
 }
 
-fn hostname(hostname: &str) -> Option<Refusal> {
+fn hostname(hostname: &str) -> Option<SpecRefusal> {
     let fault = expand(hostname).err()?;
     let field = Field::of("TaskTemplate.ContainerSpec.Hostname");
-    Some(Refusal::new(field, Refused::Template { of: Templated::Hostname, fault }))
+    Some(SpecRefusal::new(field, Refused::Template { of: Templated::Hostname, fault }))
 }
 
-fn image(image: &str) -> Option<Refusal> {
+fn image(image: &str) -> Option<SpecRefusal> {
     let field = Field::of("TaskTemplate.ContainerSpec.Image");
     let is_wrong = image.is_empty() || image::read(image).is_err() || is_identifier(image);
-    is_wrong.then(|| Refusal::new(field, Refused::Image { image: image.to_owned() }))
+    is_wrong.then(|| SpecRefusal::new(field, Refused::Image { image: image.to_owned() }))
 }
 
 /// Whether `image` is a bare image ID, which the client accepts but the manager refuses.
@@ -99,7 +99,7 @@ fn is_identifier(image: &str) -> bool {
 }
 
 /// Finds duplicate mount targets. A target is `None` if its placeholders could not be expanded.
-fn mount_points(targets: &[Option<String>]) -> Vec<Refusal> {
+fn mount_points(targets: &[Option<String>]) -> Vec<SpecRefusal> {
     const TARGET: &str = "TaskTemplate.ContainerSpec.Mounts[].Target";
 
     let mut taken = FxHashMap::default();
@@ -109,7 +109,7 @@ fn mount_points(targets: &[Option<String>]) -> Vec<Refusal> {
         let first = *taken.entry(target).or_insert(index);
         if first != index {
             let reason = Refused::MountTaken { target: target.clone() };
-            let refusal = Refusal::new(Field::item(TARGET, index), reason);
+            let refusal = SpecRefusal::new(Field::item(TARGET, index), reason);
             refusals.push(refusal.because_of(Field::item(TARGET, first)));
         }
     }
@@ -118,7 +118,7 @@ fn mount_points(targets: &[Option<String>]) -> Vec<Refusal> {
 
 /// Returns the manager's reasons to refuse a health check: a time below one millisecond, or negative retries. A
 /// time of 0 means that it is not set.
-fn check_health_config(check: &HealthConfig) -> Vec<Refusal> {
+fn check_health_config(check: &HealthConfig) -> Vec<SpecRefusal> {
     let times = [
         ("TaskTemplate.ContainerSpec.Healthcheck.Interval", HealthTime::Interval, check.interval),
         ("TaskTemplate.ContainerSpec.Healthcheck.Timeout", HealthTime::Timeout, check.timeout),
@@ -137,13 +137,13 @@ fn check_health_config(check: &HealthConfig) -> Vec<Refusal> {
     let too_short =
         times.into_iter().filter(|&(_, _, time)| time != 0 && time < MIN_HEALTH_DURATION);
     let mut refusals: Vec<_> = too_short
-        .map(|(path, time, _)| Refusal::new(Field::of(path), Refused::HealthTime(time)))
+        .map(|(path, time, _)| SpecRefusal::new(Field::of(path), Refused::HealthTime(time)))
         .collect();
 
     // The Engine truncates the number to 32 bits.
     if (check.retries as i32) < 0 {
         let field = Field::of("TaskTemplate.ContainerSpec.Healthcheck.Retries");
-        refusals.push(Refusal::new(field, Refused::Negative(Amount::HealthRetries)));
+        refusals.push(SpecRefusal::new(field, Refused::Negative(Amount::HealthRetries)));
     }
     refusals
 }

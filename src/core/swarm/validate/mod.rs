@@ -24,6 +24,6 @@ mod tests;
 
 pub use network::{is_ingress, network, subnet};
 pub use object::{CONFIG_LIMIT, SECRET_LIMIT, config, secret};
-pub use refusal::{By, Code, Field, Refusal, Refused};
+pub use refusal::{By, Code, Field, Refused, SpecRefusal};
 pub use service::service;
 pub use stack::{Clash, Subject, stack};

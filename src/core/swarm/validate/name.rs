@@ -2,12 +2,12 @@
 
 use crate::stack::Object;
 use crate::stack::refused::NameFault;
-use crate::swarm::validate::refusal::{Field, Refusal, Refused};
+use crate::swarm::validate::refusal::{Field, Refused, SpecRefusal};
 
 /// Validates the name of a service or network: at most 63 letters, digits, `-` and `_`, starting
 /// and ending with a letter or digit.
-pub(crate) fn dns(name: &str, of: fn(NameFault) -> Refused) -> Vec<Refusal> {
-    let refused = |fault| Refusal::new(Field::of("Name"), of(fault));
+pub(crate) fn dns(name: &str, of: fn(NameFault) -> Refused) -> Vec<SpecRefusal> {
+    let refused = |fault| SpecRefusal::new(Field::of("Name"), of(fault));
     if name.is_empty() {
         return vec![refused(NameFault::Missing)];
     }
@@ -23,14 +23,14 @@ pub(crate) fn dns(name: &str, of: fn(NameFault) -> Refused) -> Vec<Refusal> {
 
 /// Validates the name of a secret or config: at most 64 letters, digits, `-`, `_` and `.`, starting
 /// and ending with a letter or digit.
-pub(crate) fn object(name: &str, object: Object) -> Vec<Refusal> {
+pub(crate) fn object(name: &str, object: Object) -> Vec<SpecRefusal> {
     let fault = match name.len() {
         0 => NameFault::Missing,
         _ if !fits(name, b"-_.") => NameFault::Characters,
         65.. => NameFault::TooLong,
         _ => return Vec::new(),
     };
-    vec![Refusal::new(Field::of("Name"), Refused::ObjectName(object, fault))]
+    vec![SpecRefusal::new(Field::of("Name"), Refused::ObjectName(object, fault))]
 }
 
 fn fits(name: &str, inside: &[u8]) -> bool {

@@ -7,7 +7,7 @@ use ipnet::IpNet;
 use crate::stack::Object;
 use crate::swarm::spec::{IpamConfig, NetworkSpec};
 use crate::swarm::validate::name;
-use crate::swarm::validate::refusal::{Field, Refusal, Refused};
+use crate::swarm::validate::refusal::{Field, Refused, SpecRefusal};
 use crate::value::cidr;
 
 /// The default name of the routing mesh's network.
@@ -24,7 +24,7 @@ pub fn subnet(text: &str) -> Option<String> {
 }
 
 /// Returns the refusals of a network that do not depend on the state of the swarm.
-pub fn network(spec: &NetworkSpec) -> Vec<Refusal> {
+pub fn network(spec: &NetworkSpec) -> Vec<SpecRefusal> {
     let ranges = spec.ipam.iter().flat_map(|it| it.config.iter().flatten());
     let ranges: Vec<_> = ranges.enumerate().map(|(index, it)| IpamRange::new(index, it)).collect();
     let has_ipv6 = spec.enable_ipv6 == Some(true);
@@ -33,10 +33,10 @@ pub fn network(spec: &NetworkSpec) -> Vec<Refusal> {
     refusals.extend(name::dns(&spec.name, |fault| Refused::ObjectName(Object::Network, fault)));
     if is_ingress(&spec.name) && !spec.ingress {
         let reason = Refused::IngressExists { name: INGRESS.to_owned() };
-        refusals.push(Refusal::new(Field::of("Name"), reason));
+        refusals.push(SpecRefusal::new(Field::of("Name"), reason));
     }
     if spec.ingress && spec.attachable {
-        refusals.push(Refusal::new(Field::of("Attachable"), Refused::IngressAttachable));
+        refusals.push(SpecRefusal::new(Field::of("Attachable"), Refused::IngressAttachable));
     }
 
     refusals.extend(ranges.iter().flat_map(IpamRange::contents));
@@ -56,7 +56,7 @@ impl<'a> IpamRange<'a> {
 
     /// Validates the subnet, which the Engine does before the manager. The host bits of an IPv6
     /// subnet are checked only if IPv6 is enabled.
-    fn subnet(&self, has_ipv6: bool) -> Option<Refusal> {
+    fn subnet(&self, has_ipv6: bool) -> Option<SpecRefusal> {
         let block = match self.block {
             None => None,
             Some(it) if it.trunc() == it || (it.addr().is_ipv6() && !has_ipv6) => {
@@ -66,11 +66,11 @@ impl<'a> IpamRange<'a> {
         };
         let field = Field::item("IPAM.Config[].Subnet", self.index);
         let subnet = self.config.subnet.clone();
-        Some(Refusal::new(field, Refused::Subnet { subnet, block }))
+        Some(SpecRefusal::new(field, Refused::Subnet { subnet, block }))
     }
 
     /// Checks that the IP range and the gateway are valid and inside the subnet.
-    fn contents(&self) -> Vec<Refusal> {
+    fn contents(&self) -> Vec<SpecRefusal> {
         let IpamConfig { ip_range, gateway, .. } = self.config;
         let range_start = cidr::parse_strictly(ip_range).map(|it| it.addr());
         let range = self.check_address("IPAM.Config[].IPRange", "range", ip_range, range_start);
@@ -88,7 +88,7 @@ impl<'a> IpamRange<'a> {
         what: &'static str,
         text: &str,
         parsed: Option<IpAddr>,
-    ) -> Option<Refusal> {
+    ) -> Option<SpecRefusal> {
         if text.is_empty() {
             return None;
         }
@@ -106,7 +106,7 @@ impl<'a> IpamRange<'a> {
             address: text.to_owned(),
             is_outside: parsed.is_some(),
         };
-        Some(Refusal::new(Field::item(path, self.index), reason))
+        Some(SpecRefusal::new(Field::item(path, self.index), reason))
     }
 }
 

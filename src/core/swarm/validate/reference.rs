@@ -3,7 +3,7 @@
 use crate::stack::Object;
 use crate::stack::refused::ReferenceFault;
 use crate::swarm::spec::{ConfigReference, ContainerSpec, FileTarget, SecretReference};
-use crate::swarm::validate::refusal::{Field, Refusal, Refused};
+use crate::swarm::validate::refusal::{Field, Refused, SpecRefusal};
 use rustc_hash::FxHashMap;
 
 /// The fields that secret and config references have in common.
@@ -47,7 +47,7 @@ const CONFIG: ReferenceKind = ReferenceKind {
 };
 
 /// Finds incomplete references, duplicate targets, and a credential spec without its config.
-pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
+pub(crate) fn all(container: &ContainerSpec) -> Vec<SpecRefusal> {
     let mut refusals = check_references(&SECRET, container.secrets.iter().map(Reference::from));
     refusals.extend(check_references(&CONFIG, container.configs.iter().map(Reference::from)));
     refusals.extend(credential_spec(container));
@@ -62,11 +62,11 @@ pub(crate) fn all(container: &ContainerSpec) -> Vec<Refusal> {
 fn check_references<'a>(
     kind: &ReferenceKind,
     references: impl Iterator<Item = Reference<'a>>,
-) -> Vec<Refusal> {
+) -> Vec<SpecRefusal> {
     // The index and the name of the first reference to each target.
     let mut taken = FxHashMap::default();
     let object = kind.object;
-    let incomplete = |field, fault| Refusal::new(field, Refused::Reference(object, fault));
+    let incomplete = |field, fault| SpecRefusal::new(field, Refused::Reference(object, fault));
 
     let mut refusals = Vec::new();
     for (index, reference) in references.enumerate() {
@@ -90,7 +90,7 @@ fn check_references<'a>(
                     let names = [name.to_owned(), reference.name.to_owned()];
                     let reason = Refused::TargetTaken { object, names, target: file.name.clone() };
                     let other = Field::item(kind.file_name, first);
-                    refusals.push(Refusal::new(field, reason).because_of(other));
+                    refusals.push(SpecRefusal::new(field, reason).because_of(other));
                 }
             }
         }
@@ -98,12 +98,12 @@ fn check_references<'a>(
     refusals
 }
 
-fn credential_spec(container: &ContainerSpec) -> Option<Refusal> {
+fn credential_spec(container: &ContainerSpec) -> Option<SpecRefusal> {
     let config = &container.privileges.as_ref()?.credential_spec.as_ref()?.config;
     let read_by_runtime = |it: &ConfigReference| it.runtime.is_some() && it.id == *config;
     if config.is_empty() || container.configs.iter().any(read_by_runtime) {
         return None;
     }
     let field = Field::of("TaskTemplate.ContainerSpec.Privileges.CredentialSpec.Config");
-    Some(Refusal::new(field, Refused::CredentialConfig { config: config.clone() }))
+    Some(SpecRefusal::new(field, Refused::CredentialConfig { config: config.clone() }))
 }

@@ -6,7 +6,7 @@ pub use crate::stack::refused::{By, Code, Refused};
 
 /// Something that the Engine or the Swarm manager refuses at create or update.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Refusal {
+pub struct SpecRefusal {
     /// The field that is refused.
     pub field: Field,
     /// A related field, such as the first of two duplicates.
@@ -16,7 +16,7 @@ pub struct Refusal {
     pub message: String,
 }
 
-impl Refusal {
+impl SpecRefusal {
     pub(crate) fn new(field: Field, reason: Refused) -> Self {
         Self { field, other: None, message: reason.to_string(), reason }
     }
@@ -26,7 +26,7 @@ impl Refusal {
     }
 }
 
-impl fmt::Display for Refusal {
+impl fmt::Display for SpecRefusal {
     /// Writes the message that follows `Error response from daemon: `.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.reason.answer())

@@ -2,12 +2,12 @@
 
 use crate::stack::refused::Amount;
 use crate::swarm::spec::{EndpointSpec, JobMode, Mode, ServiceSpec, UpdateConfig};
-use crate::swarm::validate::refusal::{Field, Refusal, Refused};
+use crate::swarm::validate::refusal::{Field, Refused, SpecRefusal};
 use crate::swarm::validate::{container, engine, name, reference, task};
 use rustc_hash::FxHashMap;
 
 /// Returns the refusals of a service that do not depend on the state of the swarm.
-pub fn service(spec: &ServiceSpec) -> Vec<Refusal> {
+pub fn service(spec: &ServiceSpec) -> Vec<SpecRefusal> {
     let template = &spec.task_template;
     let mut refusals = engine::all(spec);
     refusals.extend(name::dns(&spec.name, Refused::ServiceName));
@@ -24,7 +24,7 @@ pub fn service(spec: &ServiceSpec) -> Vec<Refusal> {
 }
 
 /// The manager refuses counts that are negative when read as `i64`.
-fn mode(mode: &Mode) -> Vec<Refusal> {
+fn mode(mode: &Mode) -> Vec<SpecRefusal> {
     let counts = match mode {
         Mode::Replicated(replicated) => {
             vec![("Mode.Replicated.Replicas", Amount::Replicas, replicated.replicas)]
@@ -39,13 +39,13 @@ fn mode(mode: &Mode) -> Vec<Refusal> {
     let negative =
         counts.into_iter().filter(|(_, _, count)| count.is_some_and(|it| (it as i64) < 0));
     negative
-        .map(|(path, amount, _)| Refusal::new(Field::of(path), Refused::Negative(amount)))
+        .map(|(path, amount, _)| SpecRefusal::new(Field::of(path), Refused::Negative(amount)))
         .collect()
 }
 
 /// Validates the update config. The manager never validates the rollback config.
-fn update(config: &UpdateConfig, mode: &Mode) -> Vec<Refusal> {
-    let refused = |path, reason| Refusal::new(Field::of(path), reason);
+fn update(config: &UpdateConfig, mode: &Mode) -> Vec<SpecRefusal> {
+    let refused = |path, reason| SpecRefusal::new(Field::of(path), reason);
     if mode.is_job() {
         return vec![refused("UpdateConfig", Refused::JobUpdate)];
     }
@@ -65,13 +65,13 @@ fn update(config: &UpdateConfig, mode: &Mode) -> Vec<Refusal> {
 
 /// Validates the ports of one service. The manager refuses a port that is published twice with the same protocol, and
 /// any port on the routing mesh with `endpoint_mode: dnsrr`.
-fn endpoint(endpoint: &EndpointSpec) -> Vec<Refusal> {
+fn endpoint(endpoint: &EndpointSpec) -> Vec<SpecRefusal> {
     let mut taken = FxHashMap::default();
     let mut refusals = Vec::new();
     for (index, port) in endpoint.ports.iter().enumerate() {
         let field = Field::item("EndpointSpec.Ports[]", index);
         if endpoint.mode == "dnsrr" && port.is_ingress() {
-            refusals.push(Refusal::new(field, Refused::MeshPortWithDnsrr));
+            refusals.push(SpecRefusal::new(field, Refused::MeshPortWithDnsrr));
         }
 
         // For 0, a free port is picked, so it can't be a duplicate.
@@ -81,7 +81,7 @@ fn endpoint(endpoint: &EndpointSpec) -> Vec<Refusal> {
         let first = *taken.entry((port.published_port, port.transport())).or_insert(index);
         if first != index {
             let other = Field::item("EndpointSpec.Ports[]", first);
-            refusals.push(Refusal::new(field, Refused::DuplicatePort).because_of(other));
+            refusals.push(SpecRefusal::new(field, Refused::DuplicatePort).because_of(other));
         }
     }
     refusals

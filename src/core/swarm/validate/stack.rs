@@ -2,7 +2,7 @@
 
 use crate::stack::Object;
 use crate::swarm::spec::{ServiceSpec, Specs};
-use crate::swarm::validate::refusal::{Field, Refusal, Refused};
+use crate::swarm::validate::refusal::{Field, Refused, SpecRefusal};
 use rustc_hash::FxHashMap;
 use std::collections::BTreeMap;
 use std::collections::hash_map::Entry;
@@ -26,10 +26,10 @@ pub enum Subject {
 pub struct Clash {
     /// The object that is refused.
     pub subject: Subject,
-    /// The object that it conflicts with. [`Refusal::other`] is a field of this object.
+    /// The object that it conflicts with. [`SpecRefusal::other`] is a field of this object.
     pub with: Subject,
     /// The refusal. Its message has `<service-id>` for the other service's ID, which is not known.
-    pub refusal: Refusal,
+    pub refusal: SpecRefusal,
 }
 
 /// Finds ports that two services publish, and names that differ only in case.
@@ -74,7 +74,8 @@ fn same_names<'a>(
                 }
 
                 let reason = Refused::NameTaken { object, name: name.to_owned() };
-                let refusal = Refusal::new(Field::of("Name"), reason).because_of(Field::of("Name"));
+                let refusal =
+                    SpecRefusal::new(Field::of("Name"), reason).because_of(Field::of("Name"));
                 clashes.push(Clash { subject, with: with.clone(), refusal });
             }
         }
@@ -141,7 +142,7 @@ fn clash(key: &str, index: usize, port: u32, user: PortOwner, is_mesh: bool) -> 
     Clash {
         subject: Subject::Service(key.to_owned()),
         with: Subject::Service(user.key.to_owned()),
-        refusal: Refusal::new(field, reason).because_of(other),
+        refusal: SpecRefusal::new(field, reason).because_of(other),
     }
 }
 

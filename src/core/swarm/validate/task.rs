@@ -3,7 +3,7 @@
 use crate::stack::refused::Amount;
 use crate::swarm::spec::{NetworkAttachment, Placement, Resources, RestartPolicy};
 use crate::swarm::validate::network::is_ingress;
-use crate::swarm::validate::refusal::{Field, Refusal, Refused};
+use crate::swarm::validate::refusal::{Field, Refused, SpecRefusal};
 use crate::value::constraint;
 
 /// The smallest non-zero CPU limit or reservation: a thousandth of a CPU.
@@ -12,7 +12,7 @@ const MIN_NANO_CPUS: i64 = 1_000_000;
 /// The smallest non-zero memory limit or reservation: 4 MiB.
 const MIN_MEMORY_BYTES: i64 = 4 * 1024 * 1024;
 
-pub(crate) fn resources(resources: &Resources) -> Vec<Refusal> {
+pub(crate) fn resources(resources: &Resources) -> Vec<SpecRefusal> {
     let mut refusals = Vec::new();
     if let Some(limits) = &resources.limits {
         refusals.extend(cpu("TaskTemplate.Resources.Limits.NanoCPUs", limits.nano_cpus));
@@ -28,43 +28,43 @@ pub(crate) fn resources(resources: &Resources) -> Vec<Refusal> {
     refusals
 }
 
-fn cpu(path: &'static str, nano_cpus: i64) -> Option<Refusal> {
+fn cpu(path: &'static str, nano_cpus: i64) -> Option<SpecRefusal> {
     let too_small = nano_cpus != 0 && nano_cpus < MIN_NANO_CPUS;
-    too_small.then(|| Refusal::new(Field::of(path), Refused::Cpus { nano_cpus }))
+    too_small.then(|| SpecRefusal::new(Field::of(path), Refused::Cpus { nano_cpus }))
 }
 
-fn memory(path: &'static str, bytes: i64) -> Option<Refusal> {
+fn memory(path: &'static str, bytes: i64) -> Option<SpecRefusal> {
     let too_small = bytes != 0 && bytes < MIN_MEMORY_BYTES;
-    too_small.then(|| Refusal::new(Field::of(path), Refused::Memory { bytes }))
+    too_small.then(|| SpecRefusal::new(Field::of(path), Refused::Memory { bytes }))
 }
 
-pub(crate) fn restart(policy: &RestartPolicy) -> Vec<Refusal> {
+pub(crate) fn restart(policy: &RestartPolicy) -> Vec<SpecRefusal> {
     let times = [
         ("TaskTemplate.RestartPolicy.Delay", Amount::RestartDelay, policy.delay),
         ("TaskTemplate.RestartPolicy.Window", Amount::RestartWindow, policy.window),
     ];
     let negative = times.into_iter().filter(|(_, _, time)| time.is_some_and(|it| it < 0));
     negative
-        .map(|(path, amount, _)| Refusal::new(Field::of(path), Refused::Negative(amount)))
+        .map(|(path, amount, _)| SpecRefusal::new(Field::of(path), Refused::Negative(amount)))
         .collect()
 }
 
-pub(crate) fn placement(placement: &Placement) -> Vec<Refusal> {
+pub(crate) fn placement(placement: &Placement) -> Vec<SpecRefusal> {
     let constraints = placement.constraints.iter().enumerate();
     constraints
         .filter_map(|(index, text)| {
             let field = Field::item("TaskTemplate.Placement.Constraints[]", index);
             let refusal = constraint::read(text).err()?;
-            Some(Refusal::new(field, Refused::Constraint(refusal.reason)))
+            Some(SpecRefusal::new(field, Refused::Constraint(refusal.reason)))
         })
         .collect()
 }
 
 /// Refuses an explicit attachment to the ingress network. Swarm attaches services that publish
 /// ports automatically.
-pub(crate) fn networks(networks: &[NetworkAttachment]) -> Option<Refusal> {
+pub(crate) fn networks(networks: &[NetworkAttachment]) -> Option<SpecRefusal> {
     let index = networks.iter().position(|it| is_ingress(&it.target))?;
     let field = Field::item("TaskTemplate.Networks[]", index);
     let name = networks.get(index)?.target.clone();
-    Some(Refusal::new(field, Refused::IngressAttached { name }))
+    Some(SpecRefusal::new(field, Refused::IngressAttached { name }))
 }

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::problem::FileStep;
 use swarm_plan_core::stack::{
-    Object, Problem, Refusal, StackProblemDetails, Step as DeployStep, config_verdict, verdict,
+    Object, RefusingStep, StackProblem, StackProblemDetails, StackRefusal, config_verdict, verdict,
 };
 use swarm_plan_core::swarm::spec::Specs;
 
@@ -14,7 +14,7 @@ use crate::analysis::Analysis;
 use crate::analysis::fix::Objection;
 use crate::analysis::fix::select::FixCandidate;
 use crate::analysis::fix::tree::{TreeDifference, TreeDifferenceKind, TreePathStep, differences};
-use crate::rules::framework::diagnostic::{Change, Effect};
+use crate::rules::framework::diagnostic::{FixEffect, TreeChange};
 use crate::rules::framework::paths::SpanPaths;
 
 /// Compares the analyses from before and after applying `fixes`.
@@ -100,7 +100,7 @@ fn check_refusals(before: &Analysis, after: &Analysis, edited: &Edited) -> Resul
     let declares = |analysis: &Analysis, name: &str| {
         analysis.stack.secrets.iter().any(|secret| secret.name.value == name)
     };
-    let lacks_new_secret = |problem: &Problem| {
+    let lacks_new_secret = |problem: &StackProblem| {
         matches!(&problem.fact, StackProblemDetails::ExternalMissing { object: Object::Secret, name, .. }
             if declares(after, name) && !declares(before, name))
     };
@@ -137,12 +137,12 @@ fn refusals_of_form(analysis: &Analysis) -> BTreeSet<String> {
     let of_form = refusals.filter(|refusal| {
         matches!(
             refusal.step,
-            DeployStep::File(_, FileStep::Version | FileStep::Forbidden | FileStep::Schema)
+            RefusingStep::File(_, FileStep::Version | FileStep::Forbidden | FileStep::Schema)
         )
     });
 
     // The index of a list item changes if an earlier item is removed.
-    let reason = |refusal: &Refusal| refusal.text.replace(|it: char| it.is_ascii_digit(), "");
+    let reason = |refusal: &StackRefusal| refusal.text.replace(|it: char| it.is_ascii_digit(), "");
     of_form.map(reason).collect()
 }
 
@@ -179,7 +179,7 @@ impl FixCandidate {
 ///
 /// `change.span` is the key that is removed, the value that is replaced, or the mapping that gets the key
 /// `change.adds`.
-fn covers(change: &Change, kind: TreeDifferenceKind) -> bool {
+fn covers(change: &TreeChange, kind: TreeDifferenceKind) -> bool {
     match kind {
         TreeDifferenceKind::Removed(key) => change.adds.is_none() && change.span == key,
         TreeDifferenceKind::Added(mapping, key) => {
@@ -212,7 +212,7 @@ fn check_specs(
         names.into_iter().filter(|it| before.services.get(*it) != after.services.get(*it));
 
     // These fixes claim to change only how the file is written, so all specs must stay the same.
-    if fixes.iter().all(|it| it.effect == Effect::None) {
+    if fixes.iter().all(|it| it.effect == FixEffect::None) {
         if before == after {
             return Ok(());
         }

@@ -31,7 +31,7 @@ use crate::analysis::fix::safety::{
 };
 use crate::analysis::fix::select::FixCandidate;
 use crate::rules;
-use crate::rules::framework::diagnostic::{Effect, Safety};
+use crate::rules::framework::diagnostic::{FixEffect, Safety};
 
 /// The result of fixing a stack.
 #[derive(Debug)]
@@ -93,7 +93,7 @@ pub fn fix(
 }
 
 /// A fix that was not applied: the index of its finding, and the reason, which follows "not fixed: ".
-pub type Refusal = (usize, String);
+pub type SkippedFix = (usize, String);
 
 /// Lets the caller of [`fix_reviewed`] reject fixes for reasons outside their stack, such as a file that another stack uses.
 pub trait FixReview {
@@ -104,7 +104,7 @@ pub trait FixReview {
         texts: &Sources,
         analysis: &mut Analysis,
         analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
-    ) -> Vec<Refusal>;
+    ) -> Vec<SkippedFix>;
 
     /// Returns the reasons to reject fixes that do to the YAML what they declare, the most important first.
     fn objections(&mut self, trial: &FixTrial) -> Vec<Objection>;
@@ -133,7 +133,7 @@ impl FixReview for OneStack {
         texts: &Sources,
         analysis: &mut Analysis,
         analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
-    ) -> Vec<Refusal> {
+    ) -> Vec<SkippedFix> {
         let Analysis { stack, diagnostics, .. } = analysis;
         let changing = diagnostics.iter_mut().filter(|it| may_change_own_stack(it, stack));
         require_same_specs(changing.collect(), texts, "the stack", &mut |texts| {
@@ -160,7 +160,7 @@ pub fn fix_reviewed(
     max_safety: Safety,
     analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
     review: &mut dyn FixReview,
-) -> (Fixed, Vec<Refusal>) {
+) -> (Fixed, Vec<SkippedFix>) {
     let mut fixer = Fixer { files, analyze, review, tries: MAX_TRIES };
     let mut current = fixer.state(sources.clone());
     let mut applied = Vec::new();
@@ -255,7 +255,7 @@ impl AnalyzedSources {
             // be tried together with a fix that might cause one.
             let mut batches: BTreeMap<_, Vec<_>> = BTreeMap::new();
             for fix in selected {
-                let order = (fix.effect != Effect::None, !self.is_repair(&fix));
+                let order = (fix.effect != FixEffect::None, !self.is_repair(&fix));
                 batches.entry(order).or_default().push(fix);
             }
             batches.into_values()
@@ -296,7 +296,7 @@ impl Fixer<'_> {
         &mut self,
         base: &AnalyzedSources,
         most: Safety,
-        rejected: &mut Vec<Refusal>,
+        rejected: &mut Vec<SkippedFix>,
     ) -> Option<(AnalyzedSources, Vec<FixCandidate>)> {
         for batch in base.batches(self.files, most) {
             let mut round = Round { base, accepted: Vec::new(), next: None };
@@ -331,7 +331,7 @@ impl Fixer<'_> {
         &mut self,
         round: &mut Round,
         batch: Vec<FixCandidate>,
-        refused: &mut Vec<Refusal>,
+        refused: &mut Vec<SkippedFix>,
     ) {
         let mut refuse = |fix: &FixCandidate, reason: &str| {
             refused.extend(fix.indexes.iter().map(|&at| (at, reason.to_owned())));

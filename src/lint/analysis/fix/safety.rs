@@ -6,11 +6,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::source::{SourceId, Sources, Span};
-use swarm_plan_core::stack::{Problem, Stack};
+use swarm_plan_core::stack::{Stack, StackProblem};
 use swarm_plan_core::swarm::spec::Specs;
 
 use crate::analysis::fix::select::{self, FixCandidate};
-use crate::rules::framework::diagnostic::{Effect, Safety};
+use crate::rules::framework::diagnostic::{FixEffect, Safety};
 use crate::rules::framework::finding::Finding;
 
 /// The maximum number of edited versions that are compared for one deploy. Untested fixes count as unsafe.
@@ -73,7 +73,7 @@ impl DeployResult {
 }
 
 /// Returns the problems for which Docker rejects a stack.
-pub fn rejections(stack: &Stack) -> impl Iterator<Item = &Problem> {
+pub fn rejections(stack: &Stack) -> impl Iterator<Item = &StackProblem> {
     stack.problems.iter().chain(&stack.incomplete).filter(|it| it.refusal.is_some())
 }
 
@@ -85,7 +85,7 @@ pub fn is_rejection(finding: &Finding, stack: &Stack) -> bool {
 /// Whether a fix has to be compared for the stack that reports it. One that is declared to have no effect doesn't,
 /// because it is never applied if it has one.
 pub fn may_change_own_stack(finding: &Finding, stack: &Stack) -> bool {
-    finding.fix.as_ref().is_some_and(|it| it.effect == Effect::Changed)
+    finding.fix.as_ref().is_some_and(|it| it.effect == FixEffect::Changed)
         && !is_rejection(finding, stack)
 }
 

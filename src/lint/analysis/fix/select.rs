@@ -9,7 +9,7 @@ use swarm_plan_core::source::{SourceId, Sources, Span};
 
 use crate::analysis::fix::Applied;
 use crate::analysis::fix::merge::merged;
-use crate::rules::framework::diagnostic::{Change, Edit, Effect, Fix, Safety};
+use crate::rules::framework::diagnostic::{Edit, Fix, FixEffect, Safety, TreeChange};
 use crate::rules::framework::finding::Finding;
 
 /// A fix, and the findings that it resolves.
@@ -23,10 +23,10 @@ pub struct FixCandidate {
     pub findings: Vec<(&'static str, Span)>,
     pub title: Sentence,
     pub safety: Safety,
-    pub effect: Effect,
+    pub effect: FixEffect,
     /// The edits, in source order.
     pub edits: Vec<Edit>,
-    pub changes: Vec<Change>,
+    pub changes: Vec<TreeChange>,
     /// The services that it may change. Empty if it may change any.
     pub services: BTreeSet<String>,
 }
@@ -63,8 +63,8 @@ impl FixCandidate {
         self.indexes.push(at);
         self.findings.push((finding.rule, finding.span));
         self.changes.extend_from_slice(&fix.changes);
-        if fix.effect == Effect::Changed {
-            self.effect = Effect::Changed;
+        if fix.effect == FixEffect::Changed {
+            self.effect = FixEffect::Changed;
         }
 
         // An empty set of services means that a fix is not limited to particular ones.

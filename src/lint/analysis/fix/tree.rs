@@ -4,7 +4,7 @@ use rustc_hash::FxHashMap;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::yaml::{Entry, Map, Node, Value};
 
-use crate::rules::framework::diagnostic::Change;
+use crate::rules::framework::diagnostic::TreeChange;
 
 /// One difference between two trees.
 #[derive(Debug)]
@@ -39,12 +39,12 @@ pub(super) fn differences<'a>(old: &'a Node, new: &'a Node) -> Vec<TreeDifferenc
 }
 
 /// Returns what a fix must declare to turn one tree into the other.
-pub(in crate::analysis) fn changes_between(old: &Node, new: &Node) -> Vec<Change> {
+pub(in crate::analysis) fn changes_between(old: &Node, new: &Node) -> Vec<TreeChange> {
     let changes = differences(old, new).into_iter().map(|it| match it.kind {
         TreeDifferenceKind::Removed(span) | TreeDifferenceKind::Changed(span) => {
-            Change { span, adds: None }
+            TreeChange { span, adds: None }
         }
-        TreeDifferenceKind::Added(span, key) => Change { span, adds: Some(key.to_owned()) },
+        TreeDifferenceKind::Added(span, key) => TreeChange { span, adds: Some(key.to_owned()) },
     });
     changes.collect()
 }

@@ -52,7 +52,7 @@ pub struct Settings {
     pub given: Vec<Spanned<String>>,
     pub rules: Vec<RuleSetting>,
     pub stacks: Vec<StackSetting>,
-    pub plan: Policy,
+    pub plan: PlanSettings,
     pub overrides: Vec<Override>,
 }
 
@@ -85,7 +85,7 @@ pub struct StackSetting {
 
 /// The requirements that a plan must meet.
 #[derive(Clone, Debug, Default)]
-pub struct Policy {
+pub struct PlanSettings {
     /// The failures that the stack must survive, such as `any-node`.
     pub survive: Vec<Spanned<String>>,
     /// The minimum number of running tasks, by service.
@@ -130,7 +130,7 @@ pub struct Levels {
     default_options: Options,
     /// The team's own rules.
     policies: Vec<policy::CompiledPolicy>,
-    policy: Policy,
+    policy: PlanSettings,
     /// The Docker CLI that deploys, if it is configured or has already been inferred.
     #[doc(hidden)]
     pub client: Option<DockerClient>,
@@ -290,7 +290,7 @@ impl Levels {
     }
 
     /// Returns the requirements that a plan must meet.
-    pub fn policy(&self) -> &Policy {
+    pub fn policy(&self) -> &PlanSettings {
         &self.policy
     }
 

@@ -11,8 +11,8 @@ use toml::de::{DeTable, DeValue};
 use crate::analysis::policy;
 use crate::analysis::settings::deploys::StackDeploySettings;
 use crate::analysis::settings::{
-    DeploySettings, Level, Mistake, Override, PlaceholderPattern, Policy, RuleSetting, Settings,
-    StackSetting, WILDCARD,
+    DeploySettings, Level, Mistake, Override, PlaceholderPattern, PlanSettings, RuleSetting,
+    Settings, StackSetting, WILDCARD,
 };
 use crate::deploy_tools::{DeployFlags, ResolveImage, Tool};
 use crate::rules;
@@ -367,12 +367,12 @@ impl Reader {
 
     /// Reads the `[plan]` table: the failures that the stacks must `survive`, and the `min-available` tasks of each
     /// service.
-    fn policy(&mut self, value: &Value) -> Policy {
-        let Some(table) = self.table(value) else { return Policy::default() };
+    fn policy(&mut self, value: &Value) -> PlanSettings {
+        let Some(table) = self.table(value) else { return PlanSettings::default() };
         self.known_keys(table, &["survive", "min-available"]);
 
         let survive = table.get("survive").map_or_default(|it| self.texts(it));
-        let mut policy = Policy { survive, ..Policy::default() };
+        let mut policy = PlanSettings { survive, ..PlanSettings::default() };
 
         let counts = table.get("min-available").and_then(|it| self.table(it));
         for (key, value) in counts.into_iter().flatten() {

@@ -19,7 +19,7 @@ use swarm_plan_core::plan::failure_effect::FailureModel;
 use swarm_plan_core::plan::{self, Assumptions, Lost, Plan, Progress, WhatIf};
 use swarm_plan_core::scheduler::Scheduled;
 use swarm_plan_core::source::Sources;
-use swarm_plan_core::stack::{Problem, Stack, Step};
+use swarm_plan_core::stack::{RefusingStep, Stack, StackProblem};
 use swarm_plan_core::swarm::facts::JobRun;
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::value::constraint::{self, Key, Operator};
@@ -150,13 +150,13 @@ impl SwarmMember {
 }
 
 /// Whether the simulation takes a problem as the refusal of its service.
-fn refuses_service(problem: &Problem, prepared: &PreparedDeploy) -> bool {
+fn refuses_service(problem: &StackProblem, prepared: &PreparedDeploy) -> bool {
     let Some(refusal) = &problem.refusal else { return false };
     let Some(service) = &problem.service else { return false };
 
     // A comparison also shows what would run if the manager did not stop the deploy.
     let is_shown = prepared.context.running().is_some()
-        && refusal.step == Step::Manager
+        && refusal.step == RefusingStep::Manager
         && prepared.specs.services.get(service).is_some_and(|it| !plan::reserves(it));
     !is_shown
 }

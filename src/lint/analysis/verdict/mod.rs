@@ -9,7 +9,7 @@ mod ports;
 mod weight;
 
 pub use ports::{PortFacts, PortsOutcome, severity_of_blocked_port};
-pub use weight::{Blame, Effect, ProblemAssessment};
+pub use weight::{Blame, ProblemAssessment, ProblemEffect};
 
 use crate::analysis::outcome::DeployStatus;
 use crate::rules::framework::diagnostic::Severity;
@@ -27,7 +27,7 @@ pub struct Entry {
 
 /// The options that decide which problems make a command fail.
 #[derive(Clone, Copy, Debug)]
-pub struct Policy {
+pub struct ExitPolicy {
     /// The lowest severity at which a finding that is blamed on the change fails the command.
     pub fail_on: Option<Severity>,
     pub deploys: FailingDeploys,
@@ -63,7 +63,7 @@ pub enum Objection {
 /// The most serious deploys that will not succeed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeployFailure {
-    pub effect: Effect,
+    pub effect: ProblemEffect,
     pub blame: Blame,
     /// The labels of the stacks that fail in this way.
     pub stacks: Vec<String>,
@@ -83,8 +83,6 @@ pub enum FailureReason {
 /// A failing deploy need not fail the command. If an edited stack already failed before the change, `diff --new`
 /// passes: `reason` is `None`, `status` is `Risk`, and `tolerated` names the stack. Conversely, `diff --exit-code`
 /// fails for a harmless change, whose `status` stays `Works`.
-///
-/// The core's `stack::Verdict` is something else: the first error that Docker prints for a stack.
 #[derive(Clone, Debug, Default)]
 pub struct Verdict {
     status: DeployStatus,
@@ -100,13 +98,13 @@ impl Entry {
 
     /// Returns the entry for a node, a stack or a service that needs attention, whether or not anything is deployed.
     pub fn of_trouble(name: &str) -> Self {
-        let weight = ProblemAssessment::without_finding(Effect::Risk, Blame::Deploy);
+        let weight = ProblemAssessment::without_finding(ProblemEffect::Risk, Blame::Deploy);
         Self { stack: name.to_owned(), rule: None, weight }
     }
 
     /// Returns the entry for a stack that was not checked, given the path of its file or its deploy command.
     pub fn of_unchecked_stack(path: &str) -> Self {
-        let weight = ProblemAssessment::without_finding(Effect::Unknown, Blame::Deploy);
+        let weight = ProblemAssessment::without_finding(ProblemEffect::Unknown, Blame::Deploy);
         Self { stack: path.to_owned(), rule: None, weight }
     }
 
@@ -118,12 +116,12 @@ impl Entry {
 
     /// Returns the entry for a stack that Docker rejects.
     pub fn of_rejection(stack: &str) -> Self {
-        let weight = ProblemAssessment::without_finding(Effect::Rejects, Blame::Deploy);
+        let weight = ProblemAssessment::without_finding(ProblemEffect::Rejects, Blame::Deploy);
         Self { stack: stack.to_owned(), rule: None, weight }
     }
 }
 
-impl Policy {
+impl ExitPolicy {
     /// Asks only whether a deploy succeeds, whatever the options of the command are.
     pub const DEPLOY: Self = Self { fail_on: None, deploys: FailingDeploys::All, objection: None };
 

@@ -10,9 +10,9 @@ use crate::rules::framework::rule::FailureScope;
 ///
 /// [`FailureScope`] says what would fail if a finding holds. The effect also takes its certainty into account: an
 /// invalid port `Rejects` the deploy, but is only a `Risk` if it is the default in `${PORT:-99999}` and the deploy may
-/// set `PORT`. The `Effect` of a fix is unrelated.
+/// set `PORT`. The `ProblemEffect` of a fix is unrelated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Effect {
+pub enum ProblemEffect {
     None,
     /// The effect of a changed input is not known.
     Unknown,
@@ -48,16 +48,16 @@ pub enum Blame {
 /// All that a verdict needs to know about a problem.
 ///
 /// For example, a commit attaches a service to an undeclared network. The severity is `Error`, which `--fail-on`
-/// looks at. The effect is [`Effect::Rejects`], because Docker refuses the deploy. The blame is [`Blame::Change`],
+/// looks at. The effect is [`ProblemEffect::Rejects`], because Docker refuses the deploy. The blame is [`Blame::Change`],
 /// because the base did not have the mistake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ProblemAssessment {
     severity: Severity,
-    effect: Effect,
+    effect: ProblemEffect,
     blame: Blame,
 }
 
-impl Effect {
+impl ProblemEffect {
     /// Whether the deploy cannot be relied on to succeed.
     pub fn is_failure(self) -> bool {
         self >= Self::MightStop
@@ -81,8 +81,10 @@ impl Effect {
 impl ProblemAssessment {
     /// Weighs a finding that gives its deploy this `status`.
     pub fn in_deploy(finding: &Finding, status: DeployStatus, blame: Blame) -> Self {
-        let effect = match Effect::of_status(status) {
-            Effect::Breaks if finding.stage.stops == FailureScope::Deploy => Effect::Rejects,
+        let effect = match ProblemEffect::of_status(status) {
+            ProblemEffect::Breaks if finding.stage.stops == FailureScope::Deploy => {
+                ProblemEffect::Rejects
+            }
             effect => effect,
         };
         Self { severity: finding.severity, effect, blame }
@@ -92,11 +94,11 @@ impl ProblemAssessment {
     pub fn of_listed(finding: &Finding) -> Self {
         let severity = finding.severity;
         let effect = match finding.stage.stops {
-            _ if rules::is_doubt(finding.rule, severity) => Effect::Unknown,
-            _ if severity < Severity::Warning => Effect::None,
-            _ if !finding.fails_deploy() => Effect::Risk,
-            FailureScope::Deploy => Effect::Rejects,
-            FailureScope::Tasks | FailureScope::Nothing => Effect::Breaks,
+            _ if rules::is_doubt(finding.rule, severity) => ProblemEffect::Unknown,
+            _ if severity < Severity::Warning => ProblemEffect::None,
+            _ if !finding.fails_deploy() => ProblemEffect::Risk,
+            FailureScope::Deploy => ProblemEffect::Rejects,
+            FailureScope::Tasks | FailureScope::Nothing => ProblemEffect::Breaks,
         };
         Self { severity, effect, blame: Blame::Change }
     }
@@ -104,15 +106,15 @@ impl ProblemAssessment {
     /// Weighs a finding that a caller lists without options. Even one at the level info takes the `✓` from its report.
     pub fn of_supplied(finding: &Finding) -> Self {
         let weight = Self::of_listed(finding);
-        if weight.is_notable() { weight } else { weight.with_effect(Effect::Risk) }
+        if weight.is_notable() { weight } else { weight.with_effect(ProblemEffect::Risk) }
     }
 
     /// Weighs a problem that no rule reports.
-    pub fn without_finding(effect: Effect, blame: Blame) -> Self {
+    pub fn without_finding(effect: ProblemEffect, blame: Blame) -> Self {
         let severity = match effect {
-            Effect::None | Effect::Unknown => Severity::Info,
-            Effect::Risk | Effect::MightStop => Severity::Warning,
-            Effect::Breaks | Effect::Rejects => Severity::Error,
+            ProblemEffect::None | ProblemEffect::Unknown => Severity::Info,
+            ProblemEffect::Risk | ProblemEffect::MightStop => Severity::Warning,
+            ProblemEffect::Breaks | ProblemEffect::Rejects => Severity::Error,
         };
         Self { severity, effect, blame }
     }
@@ -120,24 +122,24 @@ impl ProblemAssessment {
     /// Weighs a finding that only `check` reports in a CI job. Its stack is not deployed, so only its severity counts.
     pub fn of_other_in_job(finding: &Finding) -> Self {
         let weight = Self::of_listed(finding);
-        Self { effect: weight.effect.min(Effect::Risk), ..weight }
+        Self { effect: weight.effect.min(ProblemEffect::Risk), ..weight }
     }
 
     /// Weighs a deploy that failed before the change too.
     pub fn of_old_failure(is_rejection: bool) -> Self {
         Self::without_finding(
-            if is_rejection { Effect::Rejects } else { Effect::Breaks },
+            if is_rejection { ProblemEffect::Rejects } else { ProblemEffect::Breaks },
             Blame::Past,
         )
     }
 
     /// Weighs the result of a simulation.
     pub fn of_simulation(status: DeployStatus) -> Self {
-        Self::without_finding(Effect::of_status(status), Blame::Deploy)
+        Self::without_finding(ProblemEffect::of_status(status), Blame::Deploy)
     }
 
     /// Returns the weight with another effect, which follows from the deploy as a whole.
-    pub fn with_effect(self, effect: Effect) -> Self {
+    pub fn with_effect(self, effect: ProblemEffect) -> Self {
         Self { effect, ..self }
     }
 
@@ -158,7 +160,7 @@ impl ProblemAssessment {
         self.severity
     }
 
-    pub fn effect(self) -> Effect {
+    pub fn effect(self) -> ProblemEffect {
         self.effect
     }
 
@@ -173,15 +175,15 @@ impl ProblemAssessment {
 
     /// Whether the problem can affect a verdict without `--fail-on`.
     pub fn is_notable(self) -> bool {
-        self.effect > Effect::None
+        self.effect > ProblemEffect::None
     }
 
     /// Returns the status that the problem gives a command that does not fail.
     pub fn status_if_passing(self) -> DeployStatus {
         match self.effect {
             _ if !self.is_of_change() => DeployStatus::Works,
-            Effect::None => DeployStatus::Works,
-            Effect::Unknown => DeployStatus::Unknown,
+            ProblemEffect::None => DeployStatus::Works,
+            ProblemEffect::Unknown => DeployStatus::Unknown,
             _ => DeployStatus::Risk,
         }
     }
@@ -189,12 +191,12 @@ impl ProblemAssessment {
     /// Describes the weight for the debug log. The text follows the name of the rule.
     pub fn explanation(self) -> String {
         let effect = match self.effect {
-            Effect::None => "has no effect",
-            Effect::Unknown => "has an unknown effect",
-            Effect::Risk => "is a risk",
-            Effect::MightStop => "might stop the deploy",
-            Effect::Breaks => "breaks the stack",
-            Effect::Rejects => "stops the deploy",
+            ProblemEffect::None => "has no effect",
+            ProblemEffect::Unknown => "has an unknown effect",
+            ProblemEffect::Risk => "is a risk",
+            ProblemEffect::MightStop => "might stop the deploy",
+            ProblemEffect::Breaks => "breaks the stack",
+            ProblemEffect::Rejects => "stops the deploy",
         };
         let blame = match self.blame {
             Blame::UnchangedGuess => "is in an unchanged file that nothing is known to deploy",

@@ -32,7 +32,7 @@ use swarm_plan_core::source::{Named, Sources, Spanned, normalize_path};
 use swarm_plan_core::stack::environment::{DeployTimeVariables, Environment};
 use swarm_plan_core::stack::model::{Text, is_true, text};
 use swarm_plan_core::stack::{
-    self, File, Input, Network, Problem, Stack, StackProblemDetails, Step,
+    self, File, Input, Network, RefusingStep, Stack, StackProblem, StackProblemDetails,
 };
 use swarm_plan_core::value::keyword::MountType;
 use swarm_plan_core::value::namespace::Namespace;
@@ -198,8 +198,8 @@ fn report_given_up(given_up: &[SkippedProjectPart], stack: &mut Stack) {
             docker: "top-level object must be a mapping".into(),
             repair: None,
         };
-        let problem = Problem::at(fact, reason.span.unwrap_or_default());
-        stack.problems.push(problem.refused(stack.release, Step::Read));
+        let problem = StackProblem::at(fact, reason.span.unwrap_or_default());
+        stack.problems.push(problem.refused(stack.release, RefusingStep::Read));
     }
 }
 

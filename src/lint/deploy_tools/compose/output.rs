@@ -12,7 +12,7 @@ use swarm_plan_core::stack::check::{Violation, ViolationKind};
 use swarm_plan_core::stack::keys::{SERVICE, Type};
 use swarm_plan_core::stack::loader::{ComposeForm, ComposeOutput, Likelihood};
 use swarm_plan_core::stack::problem::FileStep;
-use swarm_plan_core::stack::{Input, Problem, Stack, StackProblemDetails, Step};
+use swarm_plan_core::stack::{Input, RefusingStep, Stack, StackProblem, StackProblemDetails};
 use swarm_plan_core::value::cast::{Cast, Scalar};
 use swarm_plan_core::yaml::{Entry, Node, Value};
 
@@ -248,8 +248,10 @@ impl<'a> ComposeConfigPrinter<'a> {
             if likelihood == Likelihood::Certain {
                 let violation = violation(form, span, &path);
                 let weight = violation.depth;
-                let problem = Problem::at(StackProblemDetails::Shape(Box::new(violation)), span);
-                let problem = problem.refused(stack.release, Step::File(0, FileStep::Schema));
+                let problem =
+                    StackProblem::at(StackProblemDetails::Shape(Box::new(violation)), span);
+                let problem =
+                    problem.refused(stack.release, RefusingStep::File(0, FileStep::Schema));
                 stack.problems.push(problem.weighing(weight));
             }
         }

@@ -87,7 +87,7 @@ pub enum SuggestedAction<'a> {
     /// Replace the tasks of a service, of which some do not run.
     Restart(Workload),
     /// Replace the tasks of a healthy service, so that they return from these moves.
-    Spread(&'a plan::Service<'a>, &'a [plan::DisplacedTask]),
+    Spread(&'a plan::PlannedService<'a>, &'a [plan::DisplacedTask]),
     /// Drain a node, as far as one service is concerned.
     Drain(Drain<'a>),
     /// Reboot the node with this index.
@@ -379,7 +379,7 @@ fn of_joining(service: &Service, call: Option<&ServiceCall>, stack: &Stack) -> O
 }
 
 /// Returns the cost of replacing the tasks of a healthy service.
-fn of_spread(service: &plan::Service, moves: &[plan::DisplacedTask]) -> Vec<ActionCost> {
+fn of_spread(service: &plan::PlannedService, moves: &[plan::DisplacedTask]) -> Vec<ActionCost> {
     let update = service.spec.update_config.as_ref().filter(|it| !it.starts_first());
     let at_once = update.map_or(1, |it| it.parallelism);
 

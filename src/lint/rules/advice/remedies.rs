@@ -2,7 +2,7 @@
 
 use swarm_plan_core::amount::{format_cpus, format_cpus_with_unit, format_memory, memory_written};
 use swarm_plan_core::cluster::Node;
-use swarm_plan_core::plan::{Fix, Plan, Remedy, Service};
+use swarm_plan_core::plan::{Fix, Plan, PlannedService, Remedy};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::value::shared_paths::SharedPaths;
 
@@ -23,7 +23,7 @@ pub struct RemedyWriter<'a> {
     pub swarm: &'a SwarmSelection,
     pub shared_paths: &'a SharedPaths,
     /// The service whose tasks wait.
-    pub service: &'a Service<'a>,
+    pub service: &'a PlannedService<'a>,
 }
 
 impl RemedyWriter<'_> {
@@ -260,11 +260,11 @@ impl RemedyWriter<'_> {
         }
     }
 
-    fn workload(self, service: &Service) -> Workload {
+    fn workload(self, service: &PlannedService) -> Workload {
         Workload::of_spec(service.spec, self.shared_paths)
     }
 
-    fn scale_down(self, service: &Service) -> SuggestedAction<'static> {
+    fn scale_down(self, service: &PlannedService) -> SuggestedAction<'static> {
         SuggestedAction::ScaleDown(self.workload(service).on_several_nodes())
     }
 

@@ -32,7 +32,7 @@
 //! Docker CLI 28.2.2, `cli/compose/loader/loader.go`.
 
 use swarm_plan_core::stack::fact::StackProblemDetails;
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::Patch;
@@ -49,7 +49,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(problem: &Problem, context: &mut RuleContext) {
+fn check(problem: &StackProblem, context: &mut RuleContext) {
     let StackProblemDetails::ExternalNameDeprecated { object } = &problem.fact else { return };
 
     let patch = context.editable_entry_at(problem.span).and_then(|it| it.hoist("true"));

@@ -39,7 +39,7 @@
 //! Docker CLI 28.2.2, `cli/compose/loader/loader.go`. Reported in moby/moby#32299.
 
 use swarm_plan_core::stack::fact::StackProblemDetails;
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 
 use crate::behavior::message_format::backticked;
 use crate::rules::advice::{SuggestedAction, USE_FIREWALL, keep_port_for_daemon};
@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports the address in a port such as `127.0.0.1:8080:80`, which looks private although Swarm publishes it on every
 /// node.
-fn check(problem: &Problem, context: &mut RuleContext) {
+fn check(problem: &StackProblem, context: &mut RuleContext) {
     let StackProblemDetails::PortAddressIgnored { address, .. } = &problem.fact else { return };
 
     let service =

@@ -35,7 +35,7 @@
 //! `cli/compose/convert/service.go` uses it.
 
 use swarm_plan_core::stack::fact::StackProblemDetails;
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 
 use crate::rules::framework::diagnostic::{Fix, Severity};
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
@@ -54,7 +54,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports `restart`, which Docker uses only if the service has no `deploy.restart_policy`.
-fn check(problem: &Problem, context: &mut RuleContext) {
+fn check(problem: &StackProblem, context: &mut RuleContext) {
     match &problem.fact {
         StackProblemDetails::UnsupportedKey { key } if key == "restart" => {}
         _ => return,

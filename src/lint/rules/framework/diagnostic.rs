@@ -6,7 +6,7 @@ use std::fmt;
 use swarm_plan_core::plan::Cause;
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Span, Spanned, ValueLocation};
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 
 use crate::behavior::calls::{CallSource, ServiceCall};
 
@@ -79,15 +79,15 @@ pub struct Fix {
     pub safety: Safety,
     pub edits: Vec<Edit>,
     /// The parts of the YAML tree that the fix may change. Everything else must stay the same.
-    pub changes: Vec<Change>,
-    pub effect: Effect,
+    pub changes: Vec<TreeChange>,
+    pub effect: FixEffect,
     /// The services whose findings the fix resolves. Empty if the finding is not about a service.
     pub services: BTreeSet<String>,
 }
 
 /// The effect of a fix on the specs that a deploy sends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Effect {
+pub enum FixEffect {
     /// The specs stay the same.
     None,
     /// The specs change.
@@ -112,7 +112,7 @@ pub struct Edit {
 
 /// A part of the YAML tree that a fix changes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Change {
+pub struct TreeChange {
     /// The key that is removed, the value that is replaced, or the mapping to which a key is added.
     pub span: Span,
     /// The key that is added to the mapping.
@@ -137,7 +137,7 @@ impl Fix {
 
     /// Declares that the fix does not change the specs. The fix is rejected if it does.
     pub fn without_effect(mut self) -> Self {
-        self.effect = Effect::None;
+        self.effect = FixEffect::None;
         self
     }
 }
@@ -176,8 +176,8 @@ impl From<&ServiceCall> for Spot {
     }
 }
 
-impl From<&Problem> for Spot {
-    fn from(problem: &Problem) -> Self {
+impl From<&StackProblem> for Spot {
+    fn from(problem: &StackProblem) -> Self {
         Self { span: problem.span, via: problem.via }
     }
 }

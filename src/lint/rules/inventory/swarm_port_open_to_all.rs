@@ -44,7 +44,7 @@
 //! [Open protocols and ports between the
 //! hosts](https://docs.docker.com/engine/swarm/swarm-tutorial/).
 
-use swarm_plan_core::cluster::firewall::{Allow, Peer, Policy, Ports, Transport};
+use swarm_plan_core::cluster::firewall::{Allow, FirewallAction, Peer, Ports, Transport};
 use swarm_plan_core::cluster::{Cluster, Node};
 use swarm_plan_core::value::constraint::Role;
 
@@ -70,7 +70,7 @@ pub const RULE: Rule = Rule {
 fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     for node in &deployment.cluster.nodes {
         let Some(firewall) = &node.firewall else { continue };
-        if firewall.default.value == Policy::Allow {
+        if firewall.default.value == FirewallAction::Allow {
             let message = "the firewall allows everything, including the Swarm ports";
             context.draft().assuming(Assumption::Likely).report(&firewall.default, message).help(
                 Help::from("use `default: deny` and list the allowed ports")

@@ -47,7 +47,7 @@
 use swarm_plan_core::amount::{format_cpus_with_unit, memory_next_to};
 use swarm_plan_core::plan::{Cause, Reason, Shortage, grouped};
 use swarm_plan_core::scheduler::{
-    Refusal, Schedule, Scheduled, TaskDisposition, UnmetNodeRequirement,
+    NodeRejection, Schedule, Scheduled, TaskDisposition, UnmetNodeRequirement,
 };
 use swarm_plan_core::source::{Named, ValueLocation};
 use swarm_plan_core::stack::Service;
@@ -261,7 +261,7 @@ struct Blame {
 fn setting_to_blame(service: &Named<Service>, verdicts: &[Reason]) -> Blame {
     let mut filters = BTreeSet::new();
     for verdict in verdicts {
-        let failed: Vec<_> = verdict.refusals.iter().map(Refusal::name).collect();
+        let failed: Vec<_> = verdict.refusals.iter().map(NodeRejection::name).collect();
         let is_suitable = !failed.iter().any(|it| FIXED.contains(it));
         if is_suitable {
             filters.extend(failed);
@@ -307,7 +307,7 @@ fn first_reservation(reserved: &Resource) -> ValueLocation {
 
 /// Describes the missing resource if it is the same on every suitable node.
 fn common_shortage(verdicts: &[Reason], holders: &[PortHolder]) -> Option<String> {
-    let is_fixed = |it: &Refusal| FIXED.contains(&it.name());
+    let is_fixed = |it: &NodeRejection| FIXED.contains(&it.name());
     let able: Vec<_> = verdicts.iter().filter(|it| !it.refusals.iter().any(is_fixed)).collect();
     let node = if able.len() == verdicts.len() { "no node" } else { "no suitable node" };
 

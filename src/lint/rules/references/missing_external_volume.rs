@@ -47,7 +47,7 @@
 //! creates it when a task starts.
 
 use swarm_plan_core::stack::fact::StackProblemDetails;
-use swarm_plan_core::stack::problem::{Object, Problem};
+use swarm_plan_core::stack::problem::{Object, StackProblem};
 
 use crate::behavior::message_format::{backticked, did_you_mean};
 use crate::rules::framework::diagnostic::Severity;
@@ -65,7 +65,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-fn check(problem: &Problem, context: &mut RuleContext) {
+fn check(problem: &StackProblem, context: &mut RuleContext) {
     let StackProblemDetails::ExternalMissing { object: Object::Volume, name, known, scope: _ } =
         &problem.fact
     else {

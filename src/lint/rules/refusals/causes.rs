@@ -3,13 +3,13 @@
 use swarm_plan_core::stack::check::{Segment, ViolationKind};
 use swarm_plan_core::stack::keys::SERVICE;
 use swarm_plan_core::stack::model::{is_true, text};
-use swarm_plan_core::stack::{Problem, Stack, StackProblemDetails};
+use swarm_plan_core::stack::{Stack, StackProblem, StackProblemDetails};
 
 use crate::behavior::message_format::{closest_spelling, nearest_object};
 use crate::rules::refusals::{is_compose_only, meant_key, specification};
 
 /// Whether a problem is the misspelling of a known key or of a declared name.
-pub fn is_typo(problem: &Problem) -> bool {
+pub fn is_typo(problem: &StackProblem) -> bool {
     match &problem.fact {
         StackProblemDetails::Shape(violation) => match &violation.kind {
             // A key that only `needs` a newer file version, or that only Compose knows, is spelled correctly.
@@ -74,14 +74,15 @@ pub fn needs_compose(stack: &Stack) -> bool {
         .any(|it| text(it.driver.as_ref()) == "bridge" && !is_true(&it.external));
 
     // A value that violates the schema can also fail to decode, which is a second problem in the same place.
-    let is_repeated = |other: &&Problem| accepted.iter().any(|it| it.span.contains(other.span));
+    let is_repeated =
+        |other: &&StackProblem| accepted.iter().any(|it| it.span.contains(other.span));
     let has_compose_feature = has_bridge || !accepted.is_empty();
     // Compose also rejects an undeclared network, volume, secret or config.
     has_compose_feature && others.iter().all(is_repeated) && !stack.has_undeclared_object()
 }
 
 /// Whether `docker compose` accepts what Docker refuses in this problem.
-fn compose_accepts(problem: &Problem, stack: &Stack) -> bool {
+fn compose_accepts(problem: &StackProblem, stack: &Stack) -> bool {
     match &problem.fact {
         // These are keys of older Compose formats, such as `mem_limit`.
         StackProblemDetails::ForbiddenKey { .. } => true,

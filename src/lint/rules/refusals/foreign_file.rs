@@ -3,7 +3,7 @@
 use std::ptr;
 
 use swarm_plan_core::stack::check::ViolationKind;
-use swarm_plan_core::stack::{Problem, StackProblemDetails};
+use swarm_plan_core::stack::{StackProblem, StackProblemDetails};
 
 use crate::behavior::message_format::backticked;
 use crate::rules::compose::not_a_stack_file::{PASS_STACK_FILE, program_of};
@@ -14,14 +14,14 @@ use crate::rules::refusals::is_compose_only;
 pub(super) struct ForeignFile<'a> {
     program: &'static str,
     /// The problem that stands for all others in the file.
-    first_problem: &'a Problem,
+    first_problem: &'a StackProblem,
     /// The unknown key that this problem is about.
     key: &'a str,
 }
 
 impl<'a> ForeignFile<'a> {
     /// Returns the file of a problem, if the problem is that it has the keys of another program.
-    pub(super) fn causing(problem: &Problem, context: &RuleContext<'a>) -> Option<Self> {
+    pub(super) fn causing(problem: &StackProblem, context: &RuleContext<'a>) -> Option<Self> {
         if !matches!(problem.fact, StackProblemDetails::Shape(_)) {
             return None;
         }
@@ -36,7 +36,7 @@ impl<'a> ForeignFile<'a> {
     }
 
     /// Reports the file, if `problem` is its first one.
-    pub(super) fn report(self, problem: &Problem, context: &mut RuleContext) {
+    pub(super) fn report(self, problem: &StackProblem, context: &mut RuleContext) {
         if ptr::eq(problem, self.first_problem) {
             let message = format!(
                 "unknown key {}: this is a file for {}",
@@ -48,7 +48,7 @@ impl<'a> ForeignFile<'a> {
     }
 }
 
-fn unknown_key(problem: &Problem) -> Option<&str> {
+fn unknown_key(problem: &StackProblem) -> Option<&str> {
     let StackProblemDetails::Shape(violation) = &problem.fact else { return None };
     match &violation.kind {
         ViolationKind::UnknownKey { key, needs: None, .. } if !is_compose_only(problem) => {

@@ -1,6 +1,6 @@
 //! References of images that Docker cannot read.
 
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 use swarm_plan_core::value::image::Reason;
 
 use crate::behavior::message_format::backticked;
@@ -10,7 +10,7 @@ use crate::rules::refusals::{FindingWording, words};
 
 /// Describes why the reference of an image is invalid.
 pub(super) fn reference(
-    problem: &Problem,
+    problem: &StackProblem,
     reason: &Reason,
     context: &RuleContext,
 ) -> FindingWording {

@@ -9,7 +9,7 @@ use std::ptr;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::keys::{NEWEST, Record, SERVICE, places};
-use swarm_plan_core::stack::{Problem, StackProblemDetails};
+use swarm_plan_core::stack::{StackProblem, StackProblemDetails};
 use swarm_plan_core::yaml::{Entry, Node};
 
 use crate::behavior::message_format::{backticked, backticked_sorted_list};
@@ -39,7 +39,7 @@ impl<'a> OverindentedEntries<'a> {
     ///
     /// They usually contain the problem. But a `configs` section that has slipped under `services` also causes an
     /// undeclared config elsewhere, and a slipped `image` causes a service without one.
-    pub(super) fn causing(problem: &Problem, context: &RuleContext<'a>) -> Option<Self> {
+    pub(super) fn causing(problem: &StackProblem, context: &RuleContext<'a>) -> Option<Self> {
         let all_overindented = || {
             let refused = refused_forms(context).take(MOST_KEYS);
             refused.filter_map(|it| Self::around(it.span, context))
@@ -70,7 +70,7 @@ impl<'a> OverindentedEntries<'a> {
     ///
     /// One such mistake can cause many errors, and this is called for each. It does nothing unless `problem` is the
     /// first.
-    pub(super) fn report(self, problem: &Problem, context: &mut RuleContext) {
+    pub(super) fn report(self, problem: &StackProblem, context: &mut RuleContext) {
         if !self.first_problem(context).is_some_and(|it| ptr::eq(it, problem)) {
             return;
         }
@@ -160,7 +160,7 @@ impl<'a> OverindentedEntries<'a> {
     }
 
     /// Returns the problem that stands for all others in the entries.
-    fn first_problem<'f>(&self, context: &RuleContext<'f>) -> Option<&'f Problem> {
+    fn first_problem<'f>(&self, context: &RuleContext<'f>) -> Option<&'f StackProblem> {
         let start = self.entries[0].key.span;
         let extent = Span::new(start.source, start.start(), self.end());
         refused_forms(context).find(|it| extent.contains(it.span))
@@ -186,7 +186,7 @@ impl<'a> OverindentedEntries<'a> {
     }
 }
 
-fn is_wrong_key_or_type(problem: &Problem) -> bool {
+fn is_wrong_key_or_type(problem: &StackProblem) -> bool {
     let StackProblemDetails::Shape(violation) = &problem.fact else { return false };
     matches!(
         violation.kind,
@@ -195,7 +195,9 @@ fn is_wrong_key_or_type(problem: &Problem) -> bool {
 }
 
 /// Returns the problems of the stack that are about an unknown key or a wrong type.
-fn refused_forms<'a>(context: &RuleContext<'a>) -> impl Iterator<Item = &'a Problem> + use<'a> {
+fn refused_forms<'a>(
+    context: &RuleContext<'a>,
+) -> impl Iterator<Item = &'a StackProblem> + use<'a> {
     let problems = context.stack().into_iter().flat_map(|it| &it.problems);
     problems.filter(|it| is_wrong_key_or_type(it))
 }

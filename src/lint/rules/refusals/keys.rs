@@ -2,7 +2,7 @@
 
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::keys::SERVICE;
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 use swarm_plan_core::yaml::Node;
 
 use crate::behavior::message_format::{backticked, did_you_mean_help};
@@ -115,7 +115,7 @@ pub(super) fn has_misspelled_source(span: Span, context: &RuleContext) -> bool {
 
 /// Describes a service without an image. Returns `None` if it has a misspelled `image` key or a
 /// value of the wrong type, which other rules report.
-pub(super) fn no_image(problem: &Problem, context: &RuleContext) -> Option<FindingWording> {
+pub(super) fn no_image(problem: &StackProblem, context: &RuleContext) -> Option<FindingWording> {
     if context.editable_entry_at(problem.span).is_some_and(|it| has_faulty_image_key(it.node())) {
         return None;
     }

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::fact::{Other, StackProblemDetails};
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 use swarm_plan_core::stack::refused::{
     NameFault, Refused, TemplateFault, TemplateFaultKind, TemplateMisuse, Templated,
 };
@@ -186,7 +186,7 @@ fn invalid_stack_name(reporter: &mut ProblemReporter, stack: &Stack) {
 }
 
 /// Whether a name is refused for a character in the name of its stack.
-fn is_from_stack_name(problem: &Problem, stack: &Stack) -> bool {
+fn is_from_stack_name(problem: &StackProblem, stack: &Stack) -> bool {
     let StackProblemDetails::Refused { reason, .. } = &problem.fact else { return false };
     let is_refused_for_character = matches!(
         reason,
@@ -196,7 +196,7 @@ fn is_from_stack_name(problem: &Problem, stack: &Stack) -> bool {
     is_refused_for_character && stack.context.stack_name.contains(is_invalid)
 }
 
-fn service_name(problem: &Problem) -> FindingWording {
+fn service_name(problem: &StackProblem) -> FindingWording {
     let service = problem.service.as_deref().unwrap_or_default();
     let fits = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     let message = if service.chars().all(fits) && !service.ends_with(['-', '_']) {

@@ -43,7 +43,7 @@ use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::check::ViolationKind;
 use swarm_plan_core::stack::fact::{Other, StackProblemDetails};
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 
 use crate::behavior::message_format::backticked;
 use crate::behavior::subject::FindingSubject;
@@ -66,7 +66,7 @@ pub fn is_refusal(rule: &str, severity: Severity) -> bool {
 }
 
 /// Whether Docker refuses a key that Compose understands.
-pub fn is_compose_only(problem: &Problem) -> bool {
+pub fn is_compose_only(problem: &StackProblem) -> bool {
     let StackProblemDetails::Shape(violation) = &problem.fact else { return false };
     matches!(&violation.kind, ViolationKind::UnknownKey { key, needs: None, .. }
         if specification::advice(&violation.path, key).is_some())
@@ -95,14 +95,14 @@ pub(super) const fn pages(group: Group) -> &'static str {
     }
 }
 
-fn check(problem: &Problem, context: &mut RuleContext) {
+fn check(problem: &StackProblem, context: &mut RuleContext) {
     client::word(&mut ProblemReporter { problem, context });
 }
 
 /// A problem that is offered to the running rule. Every rule in the table sees every problem, and
 /// reports only those that match its ID.
 struct ProblemReporter<'p, 'f, 's> {
-    problem: &'p Problem,
+    problem: &'p StackProblem,
     context: &'f mut RuleContext<'s>,
 }
 

@@ -6,7 +6,7 @@ use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack};
 use swarm_plan_core::stack::{Object, Service, Stack, StackProblemDetails};
 use swarm_plan_core::yaml::{Correction, Value};
 
-use crate::rules::framework::diagnostic::{Change, Edit, Fix};
+use crate::rules::framework::diagnostic::{Edit, Fix, TreeChange};
 use crate::rules::framework::edit::{Patch, YamlCursor, YamlFragment};
 use crate::rules::framework::rule::{RuleContext, Surroundings};
 
@@ -15,7 +15,7 @@ use crate::rules::framework::rule::{RuleContext, Surroundings};
 pub(crate) fn correction_fix(correction: &Correction, value: Option<Span>) -> Option<Fix> {
     let edit = |(span, with): &(Span, String)| Edit { span: *span, replacement: with.clone() };
     let edits = correction.edits.iter().map(edit).collect();
-    let changes = value.into_iter().map(|span| Change { span, adds: None }).collect();
+    let changes = value.into_iter().map(|span| TreeChange { span, adds: None }).collect();
     Patch::risky(Some(Patch { edits, changes }), &correction.title)
 }
 

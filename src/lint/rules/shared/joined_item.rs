@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::ViolationKind;
-use swarm_plan_core::stack::{Problem, StackProblemDetails};
+use swarm_plan_core::stack::{StackProblem, StackProblemDetails};
 use swarm_plan_core::yaml::{self, Correction, Node};
 
 use crate::rules::framework::diagnostic::Fix;
@@ -45,7 +45,7 @@ impl JoinedItem {
     }
 
     /// Returns the joined item that has caused a problem, as in the port `80:80 - 443:443`.
-    pub(crate) fn causing(problem: &Problem, context: &RuleContext) -> Option<Self> {
+    pub(crate) fn causing(problem: &StackProblem, context: &RuleContext) -> Option<Self> {
         if !is_about_content(problem) {
             return None;
         }
@@ -55,7 +55,7 @@ impl JoinedItem {
 }
 
 /// Whether Docker rejects what a string says, which a joined item changes.
-pub(crate) fn is_about_content(problem: &Problem) -> bool {
+pub(crate) fn is_about_content(problem: &StackProblem) -> bool {
     let is_of_content = match &problem.fact {
         StackProblemDetails::Shape(violation) => {
             matches!(violation.kind, ViolationKind::InvalidPort)

@@ -42,7 +42,7 @@ use std::collections::BTreeSet;
 
 use swarm_plan_core::source::Span;
 use swarm_plan_core::stack::check::ViolationKind;
-use swarm_plan_core::stack::{Problem, Stack, StackProblemDetails};
+use swarm_plan_core::stack::{Stack, StackProblem, StackProblemDetails};
 use swarm_plan_core::yaml::Value;
 
 use crate::rules::framework::diagnostic::Severity;
@@ -96,7 +96,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 }
 
 /// Whether the error about a problem names the slip in its value, so that a warning would only repeat it.
-fn explains_value(problem: &Problem) -> bool {
+fn explains_value(problem: &StackProblem) -> bool {
     let has_wrong_type = matches!(&problem.fact, StackProblemDetails::Shape(violation)
         if matches!(violation.kind, ViolationKind::WrongType { .. }));
     has_wrong_type || is_about_content(problem)

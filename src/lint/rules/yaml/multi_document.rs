@@ -34,7 +34,7 @@
 //! `gopkg.in/yaml.v3` 3.0.1, which Docker CLI 28.2.2 reads files with.
 
 use swarm_plan_core::stack::fact::StackProblemDetails;
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 
 use crate::rules::compose::not_a_stack_file::program_of;
 use crate::rules::framework::diagnostic::Severity;
@@ -51,7 +51,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports the `---` that starts a second YAML document in a stack file.
-fn check(problem: &Problem, context: &mut RuleContext) {
+fn check(problem: &StackProblem, context: &mut RuleContext) {
     if !matches!(problem.fact, StackProblemDetails::SecondDocument) {
         return;
     }

@@ -5,7 +5,7 @@ use swarm_plan_lint::rules::framework::change::ChangeGap;
 use swarm_plan_lint::rules::framework::finding::Help;
 
 use crate::output::change_gaps::ChangeGaps;
-use crate::output::diff::report::problems::Problem;
+use crate::output::diff::report::problems::ShownProblem;
 use crate::output::diff::report::stack::{ComparedStack, StackState};
 use crate::output::status_symbols::StatusSymbol;
 use crate::review::needs;
@@ -39,7 +39,7 @@ pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
 /// Collects the *doubts* for the end of the report: the changes whose effect is not known. They come from the
 /// `problems`, and from the skipped files among the `gaps`, which are all that was not checked in the whole change.
 pub(super) fn doubts<'a>(
-    problems: impl Iterator<Item = &'a Problem>,
+    problems: impl Iterator<Item = &'a ShownProblem>,
     stacks: &[ComparedStack],
     gaps: &Gaps,
 ) -> ChangeGaps {
@@ -47,7 +47,7 @@ pub(super) fn doubts<'a>(
     let has_doubtful_row = effects.any(|it| it.symbol() == StatusSymbol::Unknown);
 
     let mut doubts = ChangeGaps::default();
-    for Problem { finding, block, .. } in problems {
+    for ShownProblem { finding, block, .. } in problems {
         let cause = finding.as_ref().map_or(&ChangeGap::Other, |it| it.change_gap());
         // A row with the sign `?` already shows such an edit, and says that its effect is not known.
         let is_shown_by_row = has_doubtful_row && matches!(cause, ChangeGap::ShownInRows);

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::diff::{Change, FieldNote, Object, Outcome, Remark};
-use swarm_plan_core::plan::{OneShot, Service};
+use swarm_plan_core::plan::{OneShot, PlannedService};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::spec::{Mode, ServiceSpec};
 use swarm_plan_lint::analysis::requests::RequestPath;
@@ -73,7 +73,7 @@ pub(crate) enum EffectKind {
 
 /// The effect in a row.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Effect {
+pub(crate) struct RowEffect {
     pub kind: EffectKind,
     /// Whether tasks will not run, or the update will not finish. A created or scaled service can fail too.
     pub fails: bool,
@@ -138,7 +138,7 @@ impl EffectKind {
     }
 }
 
-impl Effect {
+impl RowEffect {
     pub(super) fn new(kind: EffectKind, template: impl Into<String>) -> Self {
         let fails = matches!(kind, EffectKind::Fails | EffectKind::GoesDown | EffectKind::Stalls);
         Self { kind, fails, template: template.into(), has_reason: false, repeated_by: None }
@@ -240,10 +240,10 @@ impl ReviewedComparison<'_> {
     ///
     /// The texts are templates: `{will}`, `{has}` and `{it}` are filled in later, since a row can stand for several
     /// services, or for a deploy that is only hypothetical.
-    pub(super) fn effect(&self, change: &Change) -> Effect {
+    pub(super) fn effect(&self, change: &Change) -> RowEffect {
         // The deploy may not happen, so only say that the object is new, changed or gone from the file.
         if self.might_be_rejected() && change.outcome != Outcome::None {
-            return Effect::without_claim(match change.outcome {
+            return RowEffect::without_claim(match change.outcome {
                 Outcome::Create => ExistsIn::New,
                 Outcome::Fails if !self.exists(change) => ExistsIn::New,
                 Outcome::Delete => ExistsIn::Old,
@@ -254,7 +254,7 @@ impl ReviewedComparison<'_> {
     }
 
     /// Returns the [`Self::effect`] of a change in a deploy that Docker accepts.
-    pub(super) fn effect_if_accepted(&self, change: &Change) -> Effect {
+    pub(super) fn effect_if_accepted(&self, change: &Change) -> RowEffect {
         let effect = self.effect_on_object(change);
         match self.closed_ports(change) {
             Some(clause) => effect.followed_by(&format!(", and {clause}")),
@@ -263,40 +263,40 @@ impl ReviewedComparison<'_> {
     }
 
     /// Returns what an accepted deploy does to an object and its tasks.
-    fn effect_on_object(&self, change: &Change) -> Effect {
+    fn effect_on_object(&self, change: &Change) -> RowEffect {
         let is_service = change.object == Object::Service;
         match change.outcome {
-            Outcome::None => Effect::new(EffectKind::Noted, "{will} not change"),
+            Outcome::None => RowEffect::new(EffectKind::Noted, "{will} not change"),
             // `Fails` only completes the match: a rejected change stops the deploy, which the callers handle.
             Outcome::Ignored | Outcome::Fails => {
-                Effect::new(EffectKind::Changed, "{has} changed, but Docker {will} ignore that")
+                RowEffect::new(EffectKind::Changed, "{has} changed, but Docker {will} ignore that")
             }
-            Outcome::Delete => Effect::new(EffectKind::Removed, "{will} be removed"),
+            Outcome::Delete => RowEffect::new(EffectKind::Removed, "{will} be removed"),
             // `with_failure` adds a clause if the new tasks are known not to run.
             Outcome::Create => {
-                self.with_failure(change, Effect::new(EffectKind::Created, "{will} be created"))
+                self.with_failure(change, RowEffect::new(EffectKind::Created, "{will} be created"))
             }
             // Networks, secrets and configs have no tasks. The arms after these two are about existing services.
-            Outcome::Unknown if !is_service => Effect::new(EffectKind::Changed, "might change"),
-            _ if !is_service => Effect::new(EffectKind::Updated, "{will} be updated"),
+            Outcome::Unknown if !is_service => RowEffect::new(EffectKind::Changed, "might change"),
+            _ if !is_service => RowEffect::new(EffectKind::Updated, "{will} be updated"),
             // `words::scaling` returns the old and the new number of replicas. With `replicas: 0`, the tasks stop
             // whatever else has changed.
             _ if matches!(words::scaling(change), Some((1.., 0))) => {
-                Effect::new(EffectKind::Stops, "{will} stop")
+                RowEffect::new(EffectKind::Stops, "{will} stop")
             }
             _ if change.loses_all_nodes() => self.loss_of_all_nodes(change),
             // It stays at 0 replicas, so even a new image has no task to replace.
             Outcome::Restart | Outcome::InPlace if self.changes_absent_tasks(change) => {
-                Effect::new(EffectKind::Updated, "{will} be updated without a restart,")
+                RowEffect::new(EffectKind::Updated, "{will} be updated without a restart,")
                     .because("{it} {has} 0 replicas")
             }
             _ if matches!(words::scaling(change), Some((0, 1..))) => {
-                self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start"))
+                self.with_failure(change, RowEffect::new(EffectKind::Starts, "{will} start"))
             }
             // The swarm shows that none of its tasks works now, so this is a start rather than a restart.
             _ if self.starts_from_nothing(change) => with_scaling(
                 change,
-                self.with_failure(change, Effect::new(EffectKind::Starts, "{will} start")),
+                self.with_failure(change, RowEffect::new(EffectKind::Starts, "{will} start")),
             ),
             Outcome::Restart => with_scaling(change, self.restart_effect(change)),
             // An unknown value can restart the tasks, unless it is only in the labels of the service.
@@ -305,25 +305,25 @@ impl ReviewedComparison<'_> {
             }
             Outcome::InPlace | Outcome::Scale | Outcome::Unknown => match scaling(change) {
                 Some(effect) => self.with_failure(change, effect),
-                None => Effect::new(EffectKind::Updated, "{will} be updated without a restart"),
+                None => RowEffect::new(EffectKind::Updated, "{will} be updated without a restart"),
             },
         }
     }
 
     /// Returns the effect on a global service that matches no node any more. The findings say how certain that is, and
     /// whether it is a failure.
-    fn loss_of_all_nodes(&self, change: &Change) -> Effect {
+    fn loss_of_all_nodes(&self, change: &Change) -> RowEffect {
         let key = change.key.as_deref().unwrap_or_default();
         if !self.review.certainly_lacks_node(key) {
-            return Effect::new(EffectKind::MightStop, "might stop");
+            return RowEffect::new(EffectKind::MightStop, "might stop");
         }
         let mut findings = self.review.status_findings().iter();
         let fails = findings.any(|it| it.fails_deploy && it.services.iter().any(|own| own == key));
-        Effect { fails, ..Effect::new(EffectKind::Stops, "{will} stop") }
+        RowEffect { fails, ..RowEffect::new(EffectKind::Stops, "{will} stop") }
     }
 
     /// Returns the effect of new tasks for the service with this key, without a forecast of its downtime.
-    pub(super) fn plain_restart(&self, key: &str) -> Effect {
+    pub(super) fn plain_restart(&self, key: &str) -> RowEffect {
         if self
             .diff
             .specs
@@ -331,9 +331,9 @@ impl ReviewedComparison<'_> {
             .get(key)
             .is_some_and(|it| OneShot::of(it, self.diff.specs.services.values()).is_some())
         {
-            Effect::new(EffectKind::RunsAgain, "{will} run again")
+            RowEffect::new(EffectKind::RunsAgain, "{will} run again")
         } else {
-            Effect::new(EffectKind::Restarts, "{will} restart")
+            RowEffect::new(EffectKind::Restarts, "{will} restart")
         }
     }
 
@@ -362,25 +362,25 @@ impl ReviewedComparison<'_> {
     }
 
     /// Adds that the tasks which a change starts will not run.
-    fn with_failure(&self, change: &Change, effect: Effect) -> Effect {
-        let failure = match self.planned(change).map(Service::missing) {
+    fn with_failure(&self, change: &Change, effect: RowEffect) -> RowEffect {
+        let failure = match self.planned(change).map(PlannedService::missing) {
             Some(pending @ 1..) => format!(", but {} cannot run", format_count(pending, "task")),
             _ if self.fails(change) => ", but {will} fail".to_owned(),
             _ => return effect,
         };
-        Effect { fails: true, ..effect.followed_by(&failure) }
+        RowEffect { fails: true, ..effect.followed_by(&failure) }
     }
 
     /// Returns the effect on a service whose tasks are replaced, such as "will restart with downtime".
     ///
     /// An update that fails or is stuck, or a stack that is removed first, is reported as such. Otherwise, a finding
     /// that casts doubt on the new tasks decides, and without one the forecast of the update.
-    fn restart_effect(&self, change: &Change) -> Effect {
+    fn restart_effect(&self, change: &Change) -> RowEffect {
         let restart_with =
-            |text: &str| Effect::new(EffectKind::Restarts, format!("{{will}} restart{text}"));
+            |text: &str| RowEffect::new(EffectKind::Restarts, format!("{{will}} restart{text}"));
         let Some(spec) = self.spec(change) else { return restart_with("") };
         if change.remarks.contains(&Remark::RunsAgain) {
-            return Effect::new(EffectKind::RunsAgain, "{will} run again,")
+            return RowEffect::new(EffectKind::RunsAgain, "{will} run again,")
                 .because("each deploy repeats a job");
         }
 
@@ -399,13 +399,13 @@ impl ReviewedComparison<'_> {
         }
         let effect = match impact {
             RestartImpact::Fails => {
-                return Effect::new(EffectKind::Fails, "{will} restart and fail");
+                return RowEffect::new(EffectKind::Fails, "{will} restart and fail");
             }
             // `true` says that the stall is certain.
             RestartImpact::Stuck => return stalled_update(true),
             RestartImpact::GoesDown => return outage(),
             RestartImpact::RemovedFirst => {
-                let effect = Effect::new(EffectKind::Downtime, "{will} restart with downtime,")
+                let effect = RowEffect::new(EffectKind::Downtime, "{will} restart with downtime,")
                     .because_of(RuleTopic::RemovedStack, "the deploy removes the stack first");
                 let risk = if self.is_cut_off(change) { ", and might stop working" } else { "" };
                 return effect.followed_by(risk);
@@ -417,7 +417,9 @@ impl ReviewedComparison<'_> {
             }
             RestartImpact::Unknown => restart_with(&pace(spec, change)),
             RestartImpact::Proceeds(forecast) => match &forecast.effect {
-                UpdateEffect::Reruns(_) => Effect::new(EffectKind::RunsAgain, "{will} run again"),
+                UpdateEffect::Reruns(_) => {
+                    RowEffect::new(EffectKind::RunsAgain, "{will} run again")
+                }
                 UpdateEffect::Loses(downtime) if self.is_cut_off(change) => {
                     effect_of_downtime(downtime).with_lasting_risk()
                 }
@@ -441,7 +443,7 @@ impl ReviewedComparison<'_> {
     /// Returns `None` if the simulated update should decide instead.
     ///
     /// The simulation assumes that new tasks work, and only runs if the nodes are known, so it can miss both problems.
-    fn doubtful_update(&self, change: &Change) -> Option<Effect> {
+    fn doubtful_update(&self, change: &Change) -> Option<RowEffect> {
         // Take the first finding that affects the verdict, and that is about the tasks of this service.
         let findings = self.review.status_findings().iter().filter(|it| it.weight.is_notable());
         let mut findings =
@@ -454,7 +456,7 @@ impl ReviewedComparison<'_> {
             let downtime = forecast.as_ref().and_then(UpdateForecast::downtime);
             let kind = downtime.map_or(EffectKind::Restarts, |it| effect_of_downtime(it).kind);
             let risk = if finding.only_damages_data() { "damage its data" } else { "fail" };
-            return Some(Effect::new(kind, format!("{{will}} restart, and might {risk}")));
+            return Some(RowEffect::new(kind, format!("{{will}} restart, and might {risk}")));
         }
         // With known nodes, the simulation already shows whether the tasks can be placed.
         if self.plan.is_some() {
@@ -474,7 +476,7 @@ impl ReviewedComparison<'_> {
     }
 
     /// Completes the `restart` of a service that starts each new task before it stops the old one.
-    fn start_first_effect(&self, spec: &ServiceSpec, restart: Effect) -> Effect {
+    fn start_first_effect(&self, spec: &ServiceSpec, restart: RowEffect) -> RowEffect {
         let entrance = self.review.connections().entrances.of(spec);
         match entrance.has_health_check {
             _ if entrance.way == RequestPath::None => restart.followed_by(" without downtime"),
@@ -487,13 +489,15 @@ impl ReviewedComparison<'_> {
 }
 
 /// Returns the effect of a restart that loses requests: either the whole service is down, or only some requests fail.
-fn effect_of_downtime(downtime: &Downtime) -> Effect {
+fn effect_of_downtime(downtime: &Downtime) -> RowEffect {
     let some_fail =
-        Effect::new(EffectKind::FailedRequests, "{will} restart, and some requests {will} fail");
+        RowEffect::new(EffectKind::FailedRequests, "{will} restart, and some requests {will} fail");
     match *downtime {
-        Downtime::Whole(None) => Effect::new(EffectKind::Downtime, "{will} restart with downtime"),
+        Downtime::Whole(None) => {
+            RowEffect::new(EffectKind::Downtime, "{will} restart with downtime")
+        }
         Downtime::Whole(_) | Downtime::UntilRefresh(_) | Downtime::UntilRestartOf(_) => {
-            Effect::new(EffectKind::Downtime, format!("{{will}} restart and be {downtime}"))
+            RowEffect::new(EffectKind::Downtime, format!("{{will}} restart and be {downtime}"))
         }
         Downtime::OnEachNode(length) => some_fail.because(&format!(
             "a port in host mode closes for {} on each node",
@@ -526,25 +530,25 @@ fn effect_of_downtime(downtime: &Downtime) -> Effect {
     }
 }
 
-fn scaling(change: &Change) -> Option<Effect> {
+fn scaling(change: &Change) -> Option<RowEffect> {
     let (old, new) = words::scaling(change)?;
-    Some(Effect::new(EffectKind::Scales, format!("{{will}} scale from {old} to {new}")))
+    Some(RowEffect::new(EffectKind::Scales, format!("{{will}} scale from {old} to {new}")))
 }
 
 /// Adds the new number of replicas to another effect, if the change has one.
-fn with_scaling(change: &Change, effect: Effect) -> Effect {
-    scaling(change).map(|it| Effect::both(&it, &effect)).unwrap_or(effect)
+fn with_scaling(change: &Change, effect: RowEffect) -> RowEffect {
+    scaling(change).map(|it| RowEffect::both(&it, &effect)).unwrap_or(effect)
 }
 
-fn outage() -> Effect {
-    Effect::new(EffectKind::GoesDown, "{will} go down in an update that cannot finish")
+fn outage() -> RowEffect {
+    RowEffect::new(EffectKind::GoesDown, "{will} go down in an update that cannot finish")
 }
 
-fn stalled_update(is_certain: bool) -> Effect {
+fn stalled_update(is_certain: bool) -> RowEffect {
     if is_certain {
-        Effect::new(EffectKind::Stalls, "{will} start an update that cannot finish")
+        RowEffect::new(EffectKind::Stalls, "{will} start an update that cannot finish")
     } else {
-        Effect::new(EffectKind::MightStall, "{will} start an update that might not finish")
+        RowEffect::new(EffectKind::MightStall, "{will} start an update that might not finish")
     }
 }
 
@@ -564,7 +568,7 @@ fn pace(spec: &ServiceSpec, change: &Change) -> String {
 
 /// Returns the effect "might restart" for a change whose outcome is unknown, and says what it depends on: a variable
 /// with an unknown value, the nodes of the tasks, or an env file.
-fn possible_restart(change: &Change) -> Effect {
+fn possible_restart(change: &Change) -> RowEffect {
     if !change.depends_on.is_empty() {
         let names: Vec<_> =
             words::deciding_variables(change).iter().map(|it| format!("`{it}`")).collect();
@@ -572,7 +576,7 @@ fn possible_restart(change: &Change) -> Effect {
             "might restart, depending on the value of {}",
             join_abbreviated_with_or(&names)
         );
-        return Effect::new(EffectKind::MightRestart, text);
+        return RowEffect::new(EffectKind::MightRestart, text);
     }
 
     // The placement constraints have changed, and it is not known where the tasks run.
@@ -585,5 +589,5 @@ fn possible_restart(change: &Change) -> Effect {
     } else {
         ""
     };
-    Effect::new(EffectKind::MightRestart, format!("might restart{condition}"))
+    RowEffect::new(EffectKind::MightRestart, format!("might restart{condition}"))
 }

@@ -32,7 +32,7 @@ mod written;
 
 pub(super) use line::{EditLine, Mark};
 pub(crate) use old_rejection::EffectsIfAccepted;
-pub(crate) use problems::Problem;
+pub(crate) use problems::ShownProblem;
 pub(super) use sections::{Section, ShownRow};
 pub(crate) use stack::{ComparedStack, DeployVerdict, StackState};
 pub(crate) use undeployed::DeployLikelihood;
@@ -42,7 +42,7 @@ use std::cmp::Reverse;
 use indexmap::IndexSet;
 use swarm_plan_core::plural::NAMED;
 use swarm_plan_lint::analysis::gaps::Gaps;
-use swarm_plan_lint::analysis::verdict::{Blame, Effect, Entry, Policy, Verdict};
+use swarm_plan_lint::analysis::verdict::{Blame, Entry, ExitPolicy, ProblemEffect, Verdict};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
@@ -59,7 +59,7 @@ pub(crate) struct ReportOptions {
     pub view: View,
     /// Whether the user has asked how the updates proceed.
     pub shows_updates: bool,
-    pub policy: Policy,
+    pub policy: ExitPolicy,
     /// Whether the report is that of a CI job, which has a level at which it fails even if the user sets none.
     pub is_of_job: bool,
 }
@@ -69,7 +69,7 @@ pub(crate) struct ReportOptions {
 pub(crate) struct ComparedChange {
     pub stacks: Vec<ComparedStack>,
     /// Each has the label of the stack or the file that it is about.
-    pub loose: Vec<(String, Problem)>,
+    pub loose: Vec<(String, ShownProblem)>,
     pub gaps: Gaps,
     /// Sentences about the comparison as a whole.
     pub notes: Vec<String>,
@@ -111,7 +111,7 @@ pub(crate) struct DiffReport<'a> {
 
 impl ReportOptions {
     /// Returns the options for a terminal without optional sections.
-    pub(crate) fn new(policy: Policy) -> Self {
+    pub(crate) fn new(policy: ExitPolicy) -> Self {
         let view = View::default();
         Self { format: PlanFormat::Human, view, shows_updates: false, policy, is_of_job: false }
     }
@@ -139,7 +139,7 @@ impl ComparedChange {
     }
 
     /// Returns each problem with the label of its stack.
-    pub(crate) fn problems(&self) -> impl Iterator<Item = (&str, &Problem)> {
+    pub(crate) fn problems(&self) -> impl Iterator<Item = (&str, &ShownProblem)> {
         let of_stacks = self
             .stacks
             .iter()
@@ -190,7 +190,7 @@ impl<'a> DiffReport<'a> {
 
         // A problem with an unknown effect gets no block, unless it fails the command.
         let (doubts, other_problems): (Vec<_>, Vec<_>) = change.problems().partition(|(_, it)| {
-            it.weight.effect() == Effect::Unknown && !policy.rejects(it.weight)
+            it.weight.effect() == ProblemEffect::Unknown && !policy.rejects(it.weight)
         });
         // A doubt about a stack that the change doesn't touch is left out.
         let doubts = doubts.into_iter().map(|(_, it)| it).filter(|it| it.weight.is_of_change());
@@ -219,9 +219,9 @@ impl<'a> DiffReport<'a> {
         closing.extend(unedited::image_caveat(stacks, ending.says_no_changes, view));
         // The simulation can show that tasks break although there is no finding, as when the rule is turned off. Such a
         // problem gets a sentence instead of a block. It was counted above, so the verdict still has it.
-        let (simulated, shown): (Vec<_>, Vec<_>) = shown
-            .into_iter()
-            .partition(|(_, it)| it.finding.is_none() && it.weight.effect() == Effect::Breaks);
+        let (simulated, shown): (Vec<_>, Vec<_>) = shown.into_iter().partition(|(_, it)| {
+            it.finding.is_none() && it.weight.effect() == ProblemEffect::Breaks
+        });
         closing.extend(simulated.iter().map(|(stack, it)| {
             format!("In {stack}, {}. Run `swarm-plan plan` for details.", it.block.message)
         }));
@@ -276,16 +276,16 @@ fn base_notes(stacks: &[ComparedStack]) -> Vec<String> {
 /// Returns the problems that the report shows: first the new ones, and then the others, each by how serious they are.
 /// Each has the label of its stack.
 fn shown_problems<'a>(
-    mut problems: Vec<(&'a str, &'a Problem)>,
+    mut problems: Vec<(&'a str, &'a ShownProblem)>,
     change: &ComparedChange,
     ReportOptions { view, policy, .. }: ReportOptions,
-) -> Vec<(&'a str, &'a Problem)> {
+) -> Vec<(&'a str, &'a ShownProblem)> {
     if !view.shows_all() {
         // The verdict names an unchanged stack that fails. If Docker rejects it, a closing sentence says why. For any
         // other reason, there is room only if nothing else is shown.
         let has_room = !change.has_effect();
         let mut explained = IndexSet::new();
-        problems.retain(|(stack, problem @ Problem { weight, .. })| {
+        problems.retain(|(stack, problem @ ShownProblem { weight, .. })| {
             if weight.is_of_change() {
                 let is_always_shown = problem
                     .block
@@ -318,11 +318,14 @@ fn shown_problems<'a>(
 
 /// Returns the problems that the last line of the report counts, as in "2 errors". Each counts once, even if several
 /// stacks have it, as when they share a file.
-fn counted_findings<'a>(shown: &[(&str, &'a Problem)], policy: Policy) -> Vec<&'a Problem> {
+fn counted_findings<'a>(
+    shown: &[(&str, &'a ShownProblem)],
+    policy: ExitPolicy,
+) -> Vec<&'a ShownProblem> {
     let mut seen = IndexSet::new();
     let mut counted = Vec::new();
     for &(_, problem) in shown {
-        let Problem { weight, block, .. } = problem;
+        let ShownProblem { weight, block, .. } = problem;
         // It counts if it fails the command, or if it affects the verdict on a stack that the change touches.
         let counts = policy.rejects(*weight) || (weight.is_notable() && weight.is_of_change());
 
@@ -352,9 +355,9 @@ fn counted_findings<'a>(shown: &[(&str, &'a Problem)], policy: Policy) -> Vec<&'
 /// A report names only the first few such findings and counts the rest, so a real token must come before a weak
 /// password.
 fn with_urgent_passwords_first<'a>(
-    mut problems: Vec<(&'a str, &'a Problem)>,
-) -> Vec<(&'a str, &'a Problem)> {
-    let strength = |problem: &Problem| Some(problem.finding.as_ref()?.password()?.strength);
+    mut problems: Vec<(&'a str, &'a ShownProblem)>,
+) -> Vec<(&'a str, &'a ShownProblem)> {
+    let strength = |problem: &ShownProblem| Some(problem.finding.as_ref()?.password()?.strength);
     let mut passwords: Vec<_> =
         problems.iter().copied().filter(|(_, it)| strength(it).is_some()).collect();
     // New findings come first, then the more severe ones. The strengths are ordered from a token to a placeholder.
@@ -373,7 +376,7 @@ fn with_urgent_passwords_first<'a>(
 /// Problems with the same remedy share a block, and a note is printed only once. Without `-v`, a finding does not quote
 /// Docker's error.
 fn to_finding_blocks(
-    problems: &[(&str, &Problem)],
+    problems: &[(&str, &ShownProblem)],
     stacks: &[ComparedStack],
     options: ReportOptions,
 ) -> Vec<FindingBlock> {
@@ -405,7 +408,7 @@ fn to_finding_blocks(
     let mut blocks = group_by_remedy(blocks, shows_all);
     if !shows_all {
         let is_password =
-            |problem: &Problem| problem.finding.iter().any(|it| it.password().is_some());
+            |problem: &ShownProblem| problem.finding.iter().any(|it| it.password().is_some());
         let passwords = problems.iter().filter(|(_, it)| is_password(it));
         let password_rules: IndexSet<_> = passwords.map(|(_, it)| it.block.rule).collect();
         for block in blocks.iter_mut().filter(|it| password_rules.contains(&it.rule)) {

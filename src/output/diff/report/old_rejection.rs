@@ -12,16 +12,16 @@ use swarm_plan_lint::deploy_tools::command::SuggestedCommand;
 use swarm_plan_lint::rules::RuleTopic;
 use swarm_plan_lint::rules::framework::finding::Help;
 
-use crate::output::diff::report::effect::{Effect, EffectKind};
+use crate::output::diff::report::effect::{EffectKind, RowEffect};
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
-use crate::output::diff::report::{ComparedStack, Problem};
+use crate::output::diff::report::{ComparedStack, ShownProblem};
 use crate::output::finding::FindingBlock;
 use crate::review::comparison::ReviewedComparison;
 use crate::review::text::join_at_most;
 
 /// What a deploy would do to each edited or removed service if Docker accepted it, by the key of the service.
 #[derive(Default)]
-pub(crate) struct EffectsIfAccepted(BTreeMap<String, Effect>);
+pub(crate) struct EffectsIfAccepted(BTreeMap<String, RowEffect>);
 
 impl EffectsIfAccepted {
     /// Works out what the deploy of a rejected stack would do to each service if Docker accepted it. `reviewed`
@@ -46,7 +46,7 @@ impl EffectsIfAccepted {
         let orphans = reviewed.diff.left.iter().filter(|it| it.object == Object::Service);
         let orphans = orphans.map(|orphan| {
             let key = Namespace(reviewed.diff.name).strip(&orphan.name).to_owned();
-            (key, Effect::without_claim(ExistsIn::Old).followed_by(", but {will} keep running"))
+            (key, RowEffect::without_claim(ExistsIn::Old).followed_by(", but {will} keep running"))
         });
         Self(effects.chain(orphans).collect())
     }
@@ -55,7 +55,7 @@ impl EffectsIfAccepted {
 impl ComparedStack {
     /// Whether Docker rejects the deploy.
     pub(super) fn is_rejected(&self) -> bool {
-        self.problems.iter().any(|it| it.weight.effect() == verdict::Effect::Rejects)
+        self.problems.iter().any(|it| it.weight.effect() == verdict::ProblemEffect::Rejects)
     }
 
     /// Whether Docker rejects the deploy, and the change adds no reason for it to fail.
@@ -68,7 +68,7 @@ impl ComparedStack {
     /// edited.
     pub(super) fn look_past_rejection(&mut self, effects: &EffectsIfAccepted) {
         let not_restarted: Vec<_> =
-            self.problems.iter().filter_map(Problem::missed_restart).collect();
+            self.problems.iter().filter_map(ShownProblem::missed_restart).collect();
 
         for row in &mut self.rows {
             // These rows only say "has changed" or "is no longer in the stack file" so far.
@@ -86,12 +86,12 @@ impl ComparedStack {
     }
 }
 
-impl Problem {
+impl ShownProblem {
     /// Whether it is a reason for which Docker rejects a changed stack, and rejected it before.
     pub(super) fn is_old_rejection(&self) -> bool {
         self.block.is_existing
             && self.weight.is_of_change()
-            && self.weight.effect() == verdict::Effect::Rejects
+            && self.weight.effect() == verdict::ProblemEffect::Rejects
     }
 
     /// Whether another file or a rewriting step could cure it. They cannot if the YAML or the swarm is at fault.

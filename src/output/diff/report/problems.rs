@@ -1,7 +1,7 @@
 //! The problems of a comparison, each with its weight in the verdict and its text.
 
 use swarm_plan_core::plan::diff::{Change, Object, Outcome};
-use swarm_plan_lint::analysis::verdict::{Blame, Effect, Entry, ProblemAssessment};
+use swarm_plan_lint::analysis::verdict::{Blame, Entry, ProblemAssessment, ProblemEffect};
 use swarm_plan_lint::masking::mask::Mask;
 use swarm_plan_lint::rules::framework::diagnostic::docker_note;
 use swarm_plan_lint::rules::framework::finding::{FindingOrigin, Help, NoteRole, step_as_note};
@@ -18,14 +18,14 @@ use crate::review::text::join_abbreviated;
 
 /// One problem. Its secrets are masked.
 #[derive(Clone, Debug)]
-pub(crate) struct Problem {
+pub(crate) struct ShownProblem {
     pub weight: ProblemAssessment,
     /// `None` if no rule reports it.
     pub finding: Option<ReportedFinding>,
     pub block: FindingBlock,
 }
 
-impl Problem {
+impl ShownProblem {
     pub(crate) fn of(finding: ReportedFinding) -> Self {
         let mut block = finding.block();
         block.is_existing = !finding.is_new();
@@ -52,7 +52,8 @@ impl Problem {
         let Some(finding) = &self.finding else { return };
         let is_in_service = service.key.is_some() && finding.service == service.key;
         // Docker rejected the stack for this before, whatever was edited, so the finding stays short.
-        let is_old_rejection = self.block.is_existing && self.weight.effect() == Effect::Rejects;
+        let is_old_rejection =
+            self.block.is_existing && self.weight.effect() == ProblemEffect::Rejects;
         let is_at_edit = || {
             let mut places = shown.fields.iter().flat_map(|it| &it.place);
             places.any(|it| it.file == finding.path && it.line == finding.line)
@@ -111,9 +112,9 @@ pub(super) fn of_comparison(
     reviewed: &ReviewedComparison,
     document: &DiffJson,
     mask: &Mask,
-) -> Vec<Problem> {
+) -> Vec<ShownProblem> {
     let findings = reviewed.review.status_findings().iter();
-    let mut problems: Vec<_> = findings.map(|it| Problem::of(it.clone())).collect();
+    let mut problems: Vec<_> = findings.map(|it| ShownProblem::of(it.clone())).collect();
     // The steps are printed, so no note needs to say how to see them.
     if reviewed.review.order().shows_steps {
         for problem in &mut problems {
@@ -144,7 +145,7 @@ pub(super) fn of_comparison(
     // `review.unexplained()` is set if the deploy fails although no finding says so. With `Breaks`, Docker accepts the
     // deploy but tasks fail, so the simulation has the reason. Otherwise, the rejected changes have it.
     if let Some(weight) = reviewed.review.unexplained() {
-        let blocks = if weight.effect() == Effect::Breaks {
+        let blocks = if weight.effect() == ProblemEffect::Breaks {
             Vec::from_iter(failure_of_plan(reviewed, weight, mask))
         } else {
             unexplained
@@ -154,13 +155,17 @@ pub(super) fn of_comparison(
         };
         // Even without a known reason, the failure needs a problem, because the verdict follows from this list.
         if blocks.is_empty() {
-            problems.push(Problem::without_finding(
+            problems.push(ShownProblem::without_finding(
                 weight,
                 "the deploy will fail".to_owned(),
                 SEE_CHECK,
             ));
         }
-        problems.extend(blocks.into_iter().map(|block| Problem { weight, finding: None, block }));
+        problems.extend(blocks.into_iter().map(|block| ShownProblem {
+            weight,
+            finding: None,
+            block,
+        }));
     }
     problems
 }
@@ -179,7 +184,7 @@ fn failure_of_plan(
 fn rejection(change: &Change, shown: &JsonChange, weight: ProblemAssessment) -> FindingBlock {
     let verb = if change.outcome == Outcome::Fails { "will" } else { "might" };
     let message = format!("the deploy {verb} fail at {} {}", change.object.word(), change.name);
-    let mut block = Problem::without_finding(weight, message, SEE_CHECK).block;
+    let mut block = ShownProblem::without_finding(weight, message, SEE_CHECK).block;
 
     block.notes.extend(shown.message.iter().map(|it| docker_note(words::docker(it))));
     if let Some(advice) = &shown.advice {
@@ -194,10 +199,10 @@ fn rejection(change: &Change, shown: &JsonChange, weight: ProblemAssessment) -> 
 /// Only a finding that stops the deploy command counts. The best match is a new one on an edited line, then any one on
 /// such a line, and then any one in the same service.
 fn problem_reporting_rejection<'p>(
-    problems: &'p mut [Problem],
+    problems: &'p mut [ShownProblem],
     change: &Change,
     shown: &JsonChange,
-) -> Option<&'p mut Problem> {
+) -> Option<&'p mut ShownProblem> {
     let is_at_edit = |finding: &ReportedFinding| {
         let mut places = shown.fields.iter().flat_map(|it| &it.place).chain(&shown.place);
         places.any(|it| it.file == finding.path && it.line == finding.line)
@@ -223,7 +228,7 @@ fn problem_reporting_rejection<'p>(
 }
 
 /// Adds the way to make Docker accept a change. If the file itself is wrong, only the help of the rule applies.
-fn add_advice(problem: &mut Problem, shown: &JsonChange) {
+fn add_advice(problem: &mut ShownProblem, shown: &JsonChange) {
     let Some(advice) = &shown.advice else { return };
     let is_about_update =
         problem.finding.as_ref().is_some_and(|it| it.origin == FindingOrigin::Change);

@@ -7,7 +7,7 @@ use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::deploy_tools::fresh_value::FreshValue;
 use swarm_plan_project::deploy::outside_values::ReleaseVariable;
 
-use crate::output::diff::report::effect::{Effect, EffectKind};
+use crate::output::diff::report::effect::{EffectKind, RowEffect};
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::subject::ObjectKind;
 use crate::review::text::{join_abbreviated, join_with_and};
@@ -66,7 +66,7 @@ pub(super) fn fold(rows: &mut Vec<Row>) {
     let has_other_service = rows.iter().any(|it| it.kind == ObjectKind::Service);
     let count =
         format_count(restarts.len(), if has_other_service { "other service" } else { "service" });
-    rows.push(Row::new(ObjectKind::Service, count, Effect::new(EffectKind::Restarts, text)));
+    rows.push(Row::new(ObjectKind::Service, count, RowEffect::new(EffectKind::Restarts, text)));
 }
 
 /// Returns the sentence that counts the services which restart on every deploy, for the stacks that have no rows in the

@@ -20,7 +20,7 @@ use swarm_plan_project::deploy::outside_values::ReleaseVariable;
 
 use crate::output::diff::document::{DiffJson, JsonChange};
 use crate::output::diff::report::edits::{self, EditWriter};
-use crate::output::diff::report::effect::{Effect, EffectKind, replaces_tasks};
+use crate::output::diff::report::effect::{EffectKind, RowEffect, replaces_tasks};
 use crate::output::diff::report::line::{EditLine, LineKind, Mark};
 use crate::output::diff::report::routine::RoutineRestart;
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
@@ -37,7 +37,7 @@ pub(crate) struct Row {
     pub(super) kind: ObjectKind,
     /// Their keys in the stack file.
     pub(super) names: Vec<String>,
-    pub effect: Effect,
+    pub effect: RowEffect,
     /// The routes and the callers that notice the effect.
     pub(super) affected: Vec<String>,
     pub edits: Vec<EditLine>,
@@ -48,7 +48,7 @@ pub(crate) struct Row {
 }
 
 impl Row {
-    pub(super) fn new(kind: ObjectKind, name: String, effect: Effect) -> Self {
+    pub(super) fn new(kind: ObjectKind, name: String, effect: RowEffect) -> Self {
         let (affected, edits, notes) = Default::default();
         Self { kind, names: vec![name], effect, affected, edits, notes, routine: None }
     }
@@ -59,12 +59,12 @@ impl Row {
         let keys = keys_with_effect(&self.edits);
         self.effect = match self.effect.kind {
             _ if self.kind != ObjectKind::Service => return,
-            EffectKind::New => Effect::new(EffectKind::Created, "{will} be created"),
+            EffectKind::New => RowEffect::new(EffectKind::Created, "{will} be created"),
             EffectKind::Changed if keys.is_empty() => return,
             EffectKind::Changed if !keys.iter().any(|it| replaces_tasks(it)) => {
-                Effect::new(EffectKind::Updated, "{will} be updated")
+                RowEffect::new(EffectKind::Updated, "{will} be updated")
             }
-            EffectKind::Changed => Effect::new(EffectKind::Restarts, "{will} restart"),
+            EffectKind::Changed => RowEffect::new(EffectKind::Restarts, "{will} restart"),
             _ => return,
         };
     }
@@ -192,7 +192,7 @@ pub(super) fn as_written(writer: EditWriter) -> Vec<Row> {
         let [before, after] = [old, new].map(|it| it.get(section, key));
         // In a new stack, only the services get rows. Its networks, volumes and the like go without saying.
         let is_part_of_new_stack = section != "services" && old.keys().next().is_none();
-        let effect = Effect::without_claim(ExistsIn::of(before, after));
+        let effect = RowEffect::without_claim(ExistsIn::of(before, after));
         let mut row = Row::new(ObjectKind::of_section(section), writer.mask.redact(key), effect);
         row.edits = writer.as_written(section, key);
 
@@ -213,10 +213,12 @@ fn with_effects_of_repair(mut rows: Vec<Row>) -> Vec<Row> {
     }
     for row in rows.iter_mut().filter(|it| it.kind == ObjectKind::Service) {
         match row.effect.kind {
-            EffectKind::New => row.effect = Effect::new(EffectKind::Created, "{will} be created"),
+            EffectKind::New => {
+                row.effect = RowEffect::new(EffectKind::Created, "{will} be created");
+            }
             EffectKind::Changed => {
                 let text = "{will} be created, or updated if an older version runs";
-                row.effect = Effect::new(EffectKind::Deployed, text);
+                row.effect = RowEffect::new(EffectKind::Deployed, text);
             }
             _ => {}
         }
@@ -228,7 +230,7 @@ fn with_effects_of_repair(mut rows: Vec<Row>) -> Vec<Row> {
 ///
 /// `edit.keys` are the YAML keys above the edited lines, such as `services`, `web` and `image`. If the object has no
 /// row yet, a service gets one with this `effect`, and anything else one that only says that it has changed.
-fn add_text_edit(rows: &mut Vec<Row>, edit: &WrittenEdit, effect: Effect, mask: &Mask) {
+fn add_text_edit(rows: &mut Vec<Row>, edit: &WrittenEdit, effect: RowEffect, mask: &Mask) {
     let (kind, name, keys) = match &edit.keys[..] {
         [section, service, keys @ ..] if section == "services" => {
             (ObjectKind::Service, mask.redact(service), keys)
@@ -244,7 +246,7 @@ fn add_text_edit(rows: &mut Vec<Row>, edit: &WrittenEdit, effect: Effect, mask: 
         let effect = if kind == ObjectKind::Service {
             effect
         } else {
-            Effect::without_claim(ExistsIn::Both)
+            RowEffect::without_claim(ExistsIn::Both)
         };
         rows.push(Row::new(kind, name, effect));
         rows.len() - 1
@@ -474,7 +476,7 @@ impl RowBuilder<'_> {
         left.filter(move |it| !reported.contains(&&it.name)).map(|service| {
             let text = "{is} no longer in the stack file, but {will} keep running";
             let name = self.namespace().strip(&service.name).to_owned();
-            Row::new(ObjectKind::Service, name, Effect::new(EffectKind::Dropped, text))
+            Row::new(ObjectKind::Service, name, RowEffect::new(EffectKind::Dropped, text))
         })
     }
 
@@ -497,8 +499,10 @@ impl RowBuilder<'_> {
         for (service, names) in variables {
             if !rows.iter().any(|it| it.is_of_service(service)) {
                 let edits = self.writer.as_written("services", service);
-                let effect =
-                    Effect::if_variables_are_set(&Vec::from_iter(names), &keys_with_effect(&edits));
+                let effect = RowEffect::if_variables_are_set(
+                    &Vec::from_iter(names),
+                    &keys_with_effect(&edits),
+                );
                 rows.push(Row {
                     edits,
                     ..Row::new(ObjectKind::Service, mask.redact(service), effect)
@@ -511,7 +515,7 @@ impl RowBuilder<'_> {
     /// with a line of a template. A service without a row gets one that says that it might restart.
     fn add_unevaluated_edit(&self, rows: &mut Vec<Row>, edit: &WrittenEdit) {
         let text = "might restart, depending on how the deploy processes the file";
-        let effect = Effect::new(EffectKind::MightRestart, text);
+        let effect = RowEffect::new(EffectKind::MightRestart, text);
 
         // For a key of a service, prefer the parsed values, which are easier to read than the raw lines. If they show
         // no difference, fall back to the lines.

@@ -18,14 +18,14 @@ use swarm_plan_lint::rules::framework::change::ChangeGap;
 use swarm_plan_lint::rules::framework::finding::{Finding, FindingCause};
 use swarm_plan_project::deploy::StackDeploy;
 use swarm_plan_project::deploy::outside_values::ReleaseVariable;
-use swarm_plan_project::repository::discovery::{EnvironmentSet, Qualifier};
+use swarm_plan_project::repository::discovery::{EnvironmentKinds, Qualifier};
 
 use crate::output::PlanFormat;
 use crate::output::diff::document::DiffJson;
 use crate::output::diff::html::PlanData;
 use crate::output::diff::report::edits::EditWriter;
-use crate::output::diff::report::effect::{Effect, EffectKind};
-use crate::output::diff::report::problems::{self, Problem};
+use crate::output::diff::report::effect::{EffectKind, RowEffect};
+use crate::output::diff::report::problems::{self, ShownProblem};
 use crate::output::diff::report::rows::{self, Row};
 use crate::output::diff::report::subject::ObjectKind;
 use crate::output::diff::report::{
@@ -73,7 +73,7 @@ pub(crate) struct ComparedStack {
     pub state: StackState,
     pub likelihood: DeployLikelihood,
     pub rows: Vec<Row>,
-    pub problems: Vec<Problem>,
+    pub problems: Vec<ShownProblem>,
     /// Whether Docker rejects the previous version, and accepts this one.
     pub is_fixed: bool,
     /// A reason for which it rejects the previous version, and which the change removes.
@@ -240,10 +240,11 @@ impl ComparedStack {
             shows_locations,
         };
 
-        let mut problems: Vec<_> = rejected.findings.iter().cloned().map(Problem::of).collect();
+        let mut problems: Vec<_> =
+            rejected.findings.iter().cloned().map(ShownProblem::of).collect();
         problems.extend(rejected.unexplained.iter().map(|(weight, error)| {
             let message = format!("Docker will reject the file: {error}");
-            Problem::without_finding(*weight, message, problems::SEE_CHECK)
+            ShownProblem::without_finding(*weight, message, problems::SEE_CHECK)
         }));
 
         let rows = rows::as_written(writer);
@@ -279,7 +280,7 @@ impl ComparedStack {
         } else {
             name + ":"
         };
-        self.rows.push(Row::new(ObjectKind::Other, name, Effect::new(EffectKind::Noted, text)));
+        self.rows.push(Row::new(ObjectKind::Other, name, RowEffect::new(EffectKind::Noted, text)));
     }
 
     /// Removes the row that only describes the state of the service with this key.
@@ -387,7 +388,7 @@ impl ComparedStack {
         }
         let environments = |stack: &Self| {
             let qualifier = stack.qualifier.iter().map(|it| &it.text);
-            EnvironmentSet::named_in(stack.about.files.iter().chain(qualifier))
+            EnvironmentKinds::named_in(stack.about.files.iter().chain(qualifier))
         };
         let deploys = self.namesake.as_ref().zip(other.namesake.as_ref());
         deploys.is_some_and(|(own, other)| !own.site().is_apart_from(other.site()))

@@ -2,7 +2,7 @@
 
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;
-use crate::output::diff::report::{ComparedChange, Problem, unedited};
+use crate::output::diff::report::{ComparedChange, ShownProblem, unedited};
 
 impl ComparedChange {
     /// Gives the same rows to all commands that deploy one stack, so that the report shows each service once, with its
@@ -45,7 +45,7 @@ fn can_join(one: &ComparedStack, other: &ComparedStack) -> bool {
     };
     // One command can miss a restart that the other makes, and then needs rows of its own.
     let contradicts = |own: &ComparedStack, other: &ComparedStack| {
-        own.problems.iter().filter_map(Problem::missed_restart).any(|it| other.restarts(it))
+        own.problems.iter().filter_map(ShownProblem::missed_restart).any(|it| other.restarts(it))
     };
     one.is_same_stack_as(other)
         && !(contradicts(one, other) || contradicts(other, one))

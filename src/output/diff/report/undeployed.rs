@@ -6,7 +6,7 @@ use rustc_hash::FxHashSet;
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_lint::rules::RuleTopic;
 
-use crate::output::diff::report::effect::{Effect, EffectKind};
+use crate::output::diff::report::effect::{EffectKind, RowEffect};
 use crate::output::diff::report::line::ValueKind;
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::subject::{ExistsIn, ObjectKind};
@@ -63,7 +63,7 @@ impl ComparedStack {
             .map(|it| Namespace(&about.name).strip(it))
             .collect();
         rows.extend(keys.into_iter().map(|it| {
-            Row::new(ObjectKind::Service, it.to_owned(), Effect::without_claim(ExistsIn::Old))
+            Row::new(ObjectKind::Service, it.to_owned(), RowEffect::without_claim(ExistsIn::Old))
         }));
 
         for row in &mut rows {

@@ -9,7 +9,7 @@ use swarm_plan_lint::analysis::gaps::GapKind;
 use swarm_plan_lint::masking::mask::Mask;
 use swarm_plan_project::deploy::outside_values::ReleaseVariable;
 
-use crate::output::diff::report::effect::{Effect, EffectKind};
+use crate::output::diff::report::effect::{EffectKind, RowEffect};
 use crate::output::diff::report::routine::{self, RoutineRestart};
 use crate::output::diff::report::rows::Row;
 use crate::output::diff::report::stack::ComparedStack;
@@ -40,7 +40,7 @@ pub(super) fn add_fresh_restarts(
         let effect = restart.followed_by(",").because(&cause);
         match rows.iter_mut().find(|it| it.is_of_service(&variable.service)) {
             Some(row) if row.effect.kind == EffectKind::Scales => {
-                row.effect = Effect::both(&row.effect, &effect);
+                row.effect = RowEffect::both(&row.effect, &effect);
             }
             Some(row) => row.effect = effect,
             None => {

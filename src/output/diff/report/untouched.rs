@@ -2,18 +2,18 @@
 
 use indexmap::{IndexMap, IndexSet};
 use swarm_plan_core::plural::format_count;
-use swarm_plan_lint::analysis::verdict::{Blame, Effect, Policy};
+use swarm_plan_lint::analysis::verdict::{Blame, ExitPolicy, ProblemEffect};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
 
-use crate::output::diff::report::{ComparedChange, ComparedStack, Problem};
+use crate::output::diff::report::{ComparedChange, ComparedStack, ShownProblem};
 
 /// The most stacks whose old errors are shown.
 pub(super) const MAX_STACKS: usize = 3;
 
-impl Problem {
+impl ShownProblem {
     /// Whether it is a reason for which Docker rejects a stack that the change does not touch.
     pub(super) fn rejects_untouched_stack(&self) -> bool {
-        !self.weight.is_of_change() && self.weight.effect() == Effect::Rejects
+        !self.weight.is_of_change() && self.weight.effect() == ProblemEffect::Rejects
     }
 
     /// Whether this problem is an old error that has nothing to do with the edits, so that one closing sentence can
@@ -30,7 +30,7 @@ impl Problem {
         let mut rows = rows.filter(|row| finding.services.iter().any(|it| row.is_of_service(it)));
         // Docker accepts the stack, but the new tasks can fail. If the service has a row, that row needs the whole
         // finding.
-        if self.weight.effect() != Effect::Rejects {
+        if self.weight.effect() != ProblemEffect::Rejects {
             // An essential note can have the real cause, such as a node that is down.
             return rows.next().is_none() && finding.essential_notes().next().is_none();
         }
@@ -45,9 +45,9 @@ impl Problem {
 /// Returns a sentence such as "Existing error: … (stack.yml:4)." for each stack with old `errors` that the edits have
 /// nothing to do with. Each error comes with the label of its stack.
 pub(super) fn sentences(
-    errors: &[(&str, &Problem)],
+    errors: &[(&str, &ShownProblem)],
     change: &ComparedChange,
-    policy: Policy,
+    policy: ExitPolicy,
 ) -> Vec<String> {
     let mut by_stack: IndexMap<_, Vec<_>> = IndexMap::new();
     for &(stack, problem) in errors {
@@ -74,7 +74,7 @@ pub(super) fn sentences(
 }
 
 /// Names the first of the `errors` of a `stack`, and counts the others.
-fn sentence(stack: &str, errors: &[&Problem]) -> String {
+fn sentence(stack: &str, errors: &[&ShownProblem]) -> String {
     let block = &errors[0].block;
     let location = block.locations.first();
     let place = location.map_or_else(|| stack.to_owned(), |it| format!("{}:{}", it.path, it.line));

@@ -5,7 +5,7 @@
 
 use swarm_plan_core::plural::{NAMED, format_count};
 use swarm_plan_lint::analysis::verdict::{
-    Blame, DeployFailure, Effect, FailureReason, Objection, ProblemAssessment, Verdict,
+    Blame, DeployFailure, FailureReason, Objection, ProblemAssessment, ProblemEffect, Verdict,
 };
 use swarm_plan_lint::behavior::stack_labels::StackList;
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
@@ -126,7 +126,7 @@ fn clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     }
 
     let is_old_rejection =
-        failure.is_some_and(|it| (it.blame, it.effect) == (Blame::Past, Effect::Rejects));
+        failure.is_some_and(|it| (it.blame, it.effect) == (Blame::Past, ProblemEffect::Rejects));
     let effects = if is_old_rejection { counts::without_rejection(&deployed) } else { None };
     match effects.or_else(|| counts::of_deployed(&deployed)) {
         Some(effects) => clauses.push(effects),
@@ -283,18 +283,18 @@ fn failed_deploy(failure: &DeployFailure, counts: &Counts, causes: usize) -> Str
             let (noun, them) =
                 if failure.stacks.len() == 1 { ("stack", "it") } else { ("stacks", "them") };
             let unchanged = format!("the unchanged {noun} {stacks}");
-            if effect == Effect::Rejects {
+            if effect == ProblemEffect::Rejects {
                 format!("Docker rejects {unchanged} (--changed skips {them})")
             } else {
                 format!("{unchanged} cannot be deployed (--changed skips {them})")
             }
         }
-        (_, Effect::MightStop) => format!("the deploy of {stacks} might fail"),
-        (Blame::Past, Effect::Rejects) => format!("Docker still rejects {stacks}"),
+        (_, ProblemEffect::MightStop) => format!("the deploy of {stacks} might fail"),
+        (Blame::Past, ProblemEffect::Rejects) => format!("Docker still rejects {stacks}"),
         (Blame::Past, _) => {
             format!("{} will still break {stacks}", format_count(causes.max(1), "existing error"))
         }
-        (_, Effect::Rejects) => format!("Docker will reject {stacks} because of {errors}"),
+        (_, ProblemEffect::Rejects) => format!("Docker will reject {stacks} because of {errors}"),
         _ => format!("{errors} will break {stacks}"),
     }
 }

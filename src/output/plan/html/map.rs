@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
-use swarm_plan_core::plan::Service;
+use swarm_plan_core::plan::PlannedService;
 use swarm_plan_core::swarm::spec::ServiceSpec;
 
 use crate::output::plan::report::{ServiceRow, SwarmSummary};
@@ -256,7 +256,7 @@ fn mark(planned: &SwarmPlan, row: &ServiceRow) -> Option<Mark> {
 }
 
 /// Returns the badge of a service that answers no request because it has no task, such as a proxy with `replicas: 0`.
-fn without_tasks(planned: &SwarmPlan, service: &Service) -> Option<Mark> {
+fn without_tasks(planned: &SwarmPlan, service: &PlannedService) -> Option<Mark> {
     let plan = planned.plan;
     // Assumed nodes say nothing about the real ones, so only the file can show that there is no task.
     let is_certain = planned.assumed_nodes.is_none()

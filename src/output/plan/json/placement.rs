@@ -202,7 +202,7 @@ pub(super) fn leaving<'p>(plan: &'p Plan) -> Vec<LeavingTaskJson<'p>> {
 
 /// Converts the services of a plan to their JSON form.
 pub(super) fn services<'p>(plan: &'p Plan) -> Vec<ServiceJson<'p>> {
-    let service = |planned: &'p swarm_plan_core::plan::Service| ServiceJson {
+    let service = |planned: &'p swarm_plan_core::plan::PlannedService| ServiceJson {
         name: planned.name,
         key: planned.key,
         mode: planned.mode(),
@@ -230,7 +230,7 @@ pub(super) fn services<'p>(plan: &'p Plan) -> Vec<ServiceJson<'p>> {
 
 /// Converts the reasons for the placement of a service to JSON: which nodes are eligible, what excludes the others, and
 /// how preferences and full nodes divide its tasks.
-fn why<'p>(plan: &'p Plan, service: &plan::Service, why: &'p plan::Why) -> Why<'p> {
+fn why<'p>(plan: &'p Plan, service: &plan::PlannedService, why: &'p plan::Why) -> Why<'p> {
     let names = |them: &[u32]| them.iter().map(|it| plan.node(*it)).collect();
     Why {
         text: wording::why(plan, service),

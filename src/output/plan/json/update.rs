@@ -149,7 +149,7 @@ struct Crash<'a> {
 /// Converts a simulated update to its JSON form.
 pub(super) fn update<'p>(planned: &SwarmPlan<'p>, update: &'p plan::Update) -> UpdateJson<'p> {
     let SwarmPlan { plan, entrances, .. } = *planned;
-    let step = |step: &plan::Step| Step {
+    let step = |step: &plan::TaskEvent| Step {
         at_ms: step.at,
         task: wording::place(plan, update, step.place),
         what: step.what,

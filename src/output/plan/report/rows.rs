@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::plan::{Breach, Service, Update};
+use swarm_plan_core::plan::{Breach, PlannedService, Update};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::rollout::DeadEndKind;
 use swarm_plan_core::swarm::unknown::pins_to_one_node;
@@ -26,7 +26,7 @@ use crate::review::text::join_abbreviated;
 pub(in crate::output::plan) struct ServiceRow<'a> {
     /// Its index in the plan.
     pub index: usize,
-    pub service: &'a Service<'a>,
+    pub service: &'a PlannedService<'a>,
     /// The running and the desired number of tasks, such as `2/4`. Without nodes, only the desired number.
     pub tasks: TableCell,
     /// The nodes of its tasks, or else what it needs from a node.
@@ -102,7 +102,7 @@ fn is_of_placement(finding: &ReportedFinding) -> bool {
 struct RowBuilder<'p, 'a> {
     planned: &'p SwarmPlan<'a>,
     index: usize,
-    service: &'a Service<'a>,
+    service: &'a PlannedService<'a>,
     /// Whether the deploy updates any running service.
     replaces_tasks: bool,
     /// The status of a problem that the simulation finds for this service.
@@ -441,7 +441,7 @@ impl<'a> RowBuilder<'_, 'a> {
 }
 
 /// Says why the new task of an update does not start.
-fn why_stuck(service: &Service, update: &Update) -> String {
+fn why_stuck(service: &PlannedService, update: &Update) -> String {
     // An `Overlap` of the old and the new task is a risk, but does not keep the new one from starting.
     let obstacle = update.dead_ends.iter().map(|it| it.kind).find(|it| *it != DeadEndKind::Overlap);
     let cause = match obstacle {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::amount::format_memory;
-use swarm_plan_core::plan::{Failure, Service};
+use swarm_plan_core::plan::{Failure, PlannedService};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::analysis::requests::{RequestPath, can_overlap, stops_all_tasks};
@@ -247,7 +247,7 @@ impl SwarmSummary<'_> {
 
         // A service without clients can be a worker or a scheduler, which must not run twice.
         let dependents = planned.dependents();
-        let has_clients = |service: &Service| {
+        let has_clients = |service: &PlannedService| {
             planned.entrances.of(service.spec).way != RequestPath::None
                 || dependents.of(service.name).sentence().is_some()
         };
@@ -255,7 +255,7 @@ impl SwarmSummary<'_> {
             stops_all_tasks(service.spec) && can_overlap(service.spec) && has_clients(service)
         };
         let services: Vec<_> = interrupted().filter(can_start_first).map(|it| it.service).collect();
-        let has_health_check = |service: &Service| {
+        let has_health_check = |service: &PlannedService| {
             let written = service.spec.task_template.container_spec.healthcheck.as_ref();
             let command = written.and_then(|it| it.test.first());
             command.is_some_and(|it| it != "NONE")

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use indexmap::IndexMap;
-use swarm_plan_core::plan::{Failure, Hit, Outcome, Service};
+use swarm_plan_core::plan::{Failure, Hit, Outcome, PlannedService};
 use swarm_plan_core::plural::format_count;
 
 use crate::output::plan::report::rows::{ServiceRow, rows};
@@ -175,7 +175,7 @@ impl<'a> ServiceTable<'a> {
             let tasks = format!(
                 "{}/{}",
                 services().map(|it| running(it, facts)).sum::<usize>(),
-                services().map(Service::wanted).sum::<u64>()
+                services().map(PlannedService::wanted).sum::<u64>()
             );
             (
                 tasks,
@@ -260,7 +260,7 @@ pub(in crate::output::plan) fn cells_after(
 
 /// Returns the running and the desired tasks after the recovery from a failure. Missing tasks and lost data are marked.
 fn task_count_after(
-    service: &Service,
+    service: &PlannedService,
     failure: &Failure,
     hit: &Hit,
     planned: &SwarmPlan,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::amount::format_duration;
-use swarm_plan_core::plan::Service;
+use swarm_plan_core::plan::PlannedService;
 use swarm_plan_core::plan::failure_effect::Outage;
 use swarm_plan_lint::rules::advice::dependents::Dependents;
 
@@ -211,7 +211,7 @@ fn downtime(lost: &FailureText, services: &[usize]) -> String {
 }
 
 /// Returns the stack of a service. Without its file, the name up to the first underscore stands for it.
-pub(in crate::output::plan) fn stack_of<'a>(service: &Service<'a>) -> &'a str {
+pub(in crate::output::plan) fn stack_of<'a>(service: &PlannedService<'a>) -> &'a str {
     let name = service.name;
     let of_file = service.key.and_then(|key| name.strip_suffix(key)?.strip_suffix('_'));
     of_file.or_else(|| name.split('_').next()).unwrap_or(name)

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use swarm_plan_core::amount::{format_cpus_with_unit, format_memory};
-use swarm_plan_core::plan::{Plan, Reason, Service, is_running};
+use swarm_plan_core::plan::{Plan, PlannedService, Reason, is_running};
 use swarm_plan_core::scheduler::{HostPort, UnmetNodeRequirement};
 use swarm_plan_core::swarm::spec::{PortConfig, Reservations};
 
 use crate::review::text::join_at_most;
 
 /// Returns a suffix such as ` (3 GiB each)` if a service's tasks hold a resource, otherwise `None`.
-type Held<'h> = Box<dyn Fn(&Service) -> Option<String> + 'h>;
+type Held<'h> = Box<dyn Fn(&PlannedService) -> Option<String> + 'h>;
 
 /// The most services that are named.
 const NAMED: usize = 6;

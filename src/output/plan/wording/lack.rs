@@ -131,14 +131,14 @@ pub(in crate::output::plan) fn needs(spec: &ServiceSpec) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use swarm_plan_core::plan::Reason;
-    use swarm_plan_core::scheduler::{Refusal, UnmetNodeRequirement};
+    use swarm_plan_core::scheduler::{NodeRejection, UnmetNodeRequirement};
 
     use super::{joined, lack, with_spaces};
 
     #[test]
     fn several_reasons_form_one_sentence() {
         let constraint = |text: &str| UnmetNodeRequirement::Constraint { text: text.to_owned() };
-        let refusal = |lacks| Refusal { filter: 0, lacks };
+        let refusal = |lacks| NodeRejection { filter: 0, lacks };
         let refusals = vec![
             refusal(vec![UnmetNodeRequirement::Active { availability: "drain" }]),
             refusal(vec![constraint("node.role==worker"), constraint("node.labels.a==b")]),

@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use swarm_plan_core::cluster::TaskState;
 use swarm_plan_core::plan::failure_effect::host_ports;
-use swarm_plan_core::plan::{DisplacedTask, Failure, Lost, Outcome, PendingCause, Plan, Service};
+use swarm_plan_core::plan::{
+    DisplacedTask, Failure, Lost, Outcome, PendingCause, Plan, PlannedService,
+};
 use swarm_plan_core::value::namespace::Namespace;
 use swarm_plan_lint::behavior::constraints::with_spaces;
 
@@ -103,7 +105,7 @@ pub(in crate::output::plan) fn why_pending(plan: &Plan, task: &DisplacedTask) ->
     })
 }
 
-fn no_eligible_node(service: &Service) -> String {
+fn no_eligible_node(service: &PlannedService) -> String {
     let constraints = service.why.iter().flat_map(|it| &it.constraints);
     let constraints: Vec<String> =
         constraints.map(|(text, _)| format!("`{}`", with_spaces(text))).collect();

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use swarm_plan_core::amount::format_duration;
-use swarm_plan_core::plan::Service;
+use swarm_plan_core::plan::PlannedService;
 
 use crate::output::plan::wording::replaces;
 use crate::review::simulation::SwarmPlan;
@@ -17,7 +17,7 @@ pub(in crate::output::plan) fn safe_order<'a>(planned: &SwarmPlan<'a>) -> Vec<Ve
 /// Returns the full names of the services that get new tasks in the update that the plan shows.
 pub(in crate::output::plan) fn updated_services<'a>(planned: &SwarmPlan<'a>) -> BTreeSet<&'a str> {
     let is_next = !replaces(planned.plan);
-    let is_updated = |service: &&Service| {
+    let is_updated = |service: &&PlannedService| {
         let starts =
             service.spec.mode.is_job() || service.change.as_ref().is_none_or(|it| it.replaced > 0);
         service.key.is_some() && service.wanted() > 0 && (is_next || starts)

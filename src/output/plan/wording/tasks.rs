@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use swarm_plan_core::plan::{DisplacedTask, Failure, Outcome, Plan, Service, is_running};
+use swarm_plan_core::plan::{DisplacedTask, Failure, Outcome, Plan, PlannedService, is_running};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::swarm::facts::SpecFacts;
 
@@ -16,18 +16,19 @@ const NAMED_OF_MANY: usize = 6;
 /// Returns whether the deploy updates running services. If so, the table shows this update instead
 /// of the next one.
 pub(in crate::output::plan) fn replaces(plan: &Plan) -> bool {
-    plan.updates.iter().any(|it| it.is_deploy) || plan.services.iter().any(Service::is_refused)
+    plan.updates.iter().any(|it| it.is_deploy)
+        || plan.services.iter().any(PlannedService::is_refused)
 }
 
 /// Returns the number of tasks that run after the deploy.
-pub(in crate::output::plan) fn running(service: &Service, facts: &SpecFacts) -> usize {
+pub(in crate::output::plan) fn running(service: &PlannedService, facts: &SpecFacts) -> usize {
     let down = service.down.as_ref().map_or(0, |it| it.tasks.saturating_sub(it.running) as usize);
     if service.is_rejected(facts) { 0 } else { service.running().saturating_sub(down) }
 }
 
 /// Returns the node of each running task.
 pub(in crate::output::plan) fn nodes_of(
-    service: &Service,
+    service: &PlannedService,
     facts: &SpecFacts,
 ) -> impl Iterator<Item = u32> {
     let is_rejected = service.is_rejected(facts);

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::amount::format_duration;
 use swarm_plan_core::plan::{
-    Assumptions, Happens, Job, Plan, Service, Update, unhealthy_release, usual,
+    Assumptions, Happens, Job, Plan, PlannedService, Update, unhealthy_release, usual,
 };
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::rollout::{DeadEnd, DeadEndKind, PATIENCE, SlotOrNode, UpdateState};
@@ -282,7 +282,7 @@ pub(in crate::output::plan) fn crash_result(spec: &ServiceSpec, update: &Update)
 }
 
 /// Lists the changes that replace the tasks of a running service, such as `image 1.4 → 1.5`.
-pub(in crate::output::plan) fn change(service: &Service) -> Option<String> {
+pub(in crate::output::plan) fn change(service: &PlannedService) -> Option<String> {
     let change = service.change.as_ref()?;
     // A change of `replicas` replaces no task.
     let fields = change.fields.iter().filter(|it| **it != "replicas");

@@ -1,7 +1,9 @@
 //! The headline of a plan, and the notes on what it does not cover.
 
 use indexmap::IndexSet;
-use swarm_plan_core::plan::{Cause, Change, Down, Failure, Plan, Problem, Service};
+use swarm_plan_core::plan::{
+    Cause, Down, Failure, Plan, PlanProblem, PlannedService, ServiceChange,
+};
 use swarm_plan_core::plural::{format_count, plural};
 use swarm_plan_lint::analysis::gaps::GapKind;
 use swarm_plan_lint::analysis::outcome::DeployStatus;
@@ -344,13 +346,13 @@ fn recovery(planned: &SwarmPlan, failure: &Failure) -> String {
 
 /// Returns the desired number of tasks in the stack, without the extra tasks of updates.
 pub(in crate::output::plan) fn tasks(plan: &Plan) -> u64 {
-    plan.services.iter().filter(|it| it.key.is_some()).map(Service::wanted).sum()
+    plan.services.iter().filter(|it| it.key.is_some()).map(PlannedService::wanted).sum()
 }
 
 /// Names the services that the deploy creates or changes in a running swarm. Returns `None` if there are none,
 /// or if it is not known what runs.
 pub(in crate::output::plan) fn changed(plan: &Plan) -> Option<String> {
-    let is_changed = |service: &&Service| {
+    let is_changed = |service: &&PlannedService| {
         service.key.is_some() && service.change.as_ref().is_none_or(|it| !it.fields.is_empty())
     };
     let names: Vec<&str> =
@@ -390,7 +392,7 @@ fn causes(planned: &SwarmPlan) -> Vec<(Cause, String)> {
 }
 
 /// Returns a clause such as `2 of 9 tasks cannot run (shop_db): w1 is drained`. Several causes are left to the table.
-fn pending_clause(plan: &Plan, problems: &[Problem]) -> String {
+fn pending_clause(plan: &Plan, problems: &[PlanProblem]) -> String {
     let names: Vec<_> = problems.iter().map(|it| plan.shown_name(it.at)).collect();
     let mut services = join_abbreviated(&names);
     if services.len() > LONGEST_CLAUSE && names.len() > 1 {
@@ -412,10 +414,10 @@ fn pending_clause(plan: &Plan, problems: &[Problem]) -> String {
 }
 
 /// Describes all `problems` with one cause, such as `the updates of web and api cannot finish`.
-fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
+fn clause(planned: &SwarmPlan, cause: Cause, problems: &[PlanProblem]) -> String {
     let plan = planned.plan;
     // The cause decides whether `at` is the index of an update, a service or a network.
-    let service = |problem: &Problem| match cause {
+    let service = |problem: &PlanProblem| match cause {
         Cause::UpdateStuck | Cause::NextUpdateStuck => {
             plan.shown_name(plan.updates[problem.at].service)
         }
@@ -473,7 +475,7 @@ fn clause(planned: &SwarmPlan, cause: Cause, problems: &[Problem]) -> String {
 }
 
 /// Whether a further node could take the extra task of a `start-first` update.
-pub(in crate::output::plan) fn can_use_spare_node(service: &Service) -> bool {
+pub(in crate::output::plan) fn can_use_spare_node(service: &PlannedService) -> bool {
     !service.spec.mode.is_per_node() && !service.spec.is_pinned_to_one_node()
 }
 
@@ -515,9 +517,9 @@ pub(in crate::output::plan) fn resumed(plan: &Plan) -> Vec<String> {
 pub(in crate::output::plan) fn partly_known(plan: &Plan) -> Option<String> {
     // The warning adds nothing if tasks are replaced anyway, or if Swarm refuses the change.
     let seems_unchanged =
-        |it: &Change| it.is_partly_known && it.replaced == 0 && it.refused.is_none();
+        |it: &ServiceChange| it.is_partly_known && it.replaced == 0 && it.refused.is_none();
     // A job runs again with every deploy, whatever its settings.
-    let might_restart = |service: &&Service| {
+    let might_restart = |service: &&PlannedService| {
         service.change.as_ref().is_some_and(seems_unchanged) && !service.spec.mode.is_job()
     };
 

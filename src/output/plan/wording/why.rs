@@ -1,6 +1,6 @@
 //! Explanations of the placement of tasks.
 
-use swarm_plan_core::plan::{Plan, Service, Spread, Why};
+use swarm_plan_core::plan::{Plan, PlannedService, Spread, Why};
 use swarm_plan_core::plural::format_count;
 use swarm_plan_core::scheduler::UnmetNodeRequirement;
 use swarm_plan_lint::behavior::constraints::with_spaces;
@@ -21,7 +21,7 @@ const VALUES: usize = 6;
 
 /// Explains a placement, such as "2 of 5 nodes match `node.role == worker`". Returns `None` if no
 /// task runs or the reason was not computed.
-pub(in crate::output::plan) fn why(plan: &Plan, service: &Service) -> Option<String> {
+pub(in crate::output::plan) fn why(plan: &Plan, service: &PlannedService) -> Option<String> {
     let why = service.why.as_ref()?;
     if service.running() == 0 {
         return None;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use swarm_plan_core::source::{Files, Named, Span};
 use swarm_plan_core::stack::model::text;
-use swarm_plan_core::stack::{FileObject, Problem, Stack, StackProblemDetails, Step};
+use swarm_plan_core::stack::{FileObject, RefusingStep, Stack, StackProblem, StackProblemDetails};
 use swarm_plan_core::swarm::convert::Existing;
 use swarm_plan_lint::analysis::{self, DeployContext, JudgmentScope, PreparationDepth, RulesToRun};
 use swarm_plan_lint::rules::framework::diagnostic::Severity;
@@ -69,7 +69,7 @@ impl Acceptance {
             // Docker rejects a config or secret that is empty or too large. Their contents were not read here, so such
             // a problem has only the size, and no `refusal`.
             let is_size = matches!(problem.fact, StackProblemDetails::FileSize { .. });
-            if is_size && is_confirmed(problem, Step::Configs, &certain_errors) {
+            if is_size && is_confirmed(problem, RefusingStep::Configs, &certain_errors) {
                 return Self::Rejected;
             }
 
@@ -84,7 +84,7 @@ impl Acceptance {
             }
 
             let manager_rejects_service =
-                refusal.step == Step::Manager && problem.service.is_some();
+                refusal.step == RefusingStep::Manager && problem.service.is_some();
             if manager_rejects_service {
                 // The manager validates one service at a time, so other services might already be updated.
                 acceptance = Self::Partial;
@@ -97,8 +97,12 @@ impl Acceptance {
 }
 
 /// Whether one of the `certain_errors` confirms a problem that would stop Docker at `failing_step`.
-fn is_confirmed(problem: &Problem, failing_step: Step, certain_errors: &[Finding]) -> bool {
-    let first_step_after_loading = Step::Networks;
+fn is_confirmed(
+    problem: &StackProblem,
+    failing_step: RefusingStep,
+    certain_errors: &[Finding],
+) -> bool {
+    let first_step_after_loading = RefusingStep::Networks;
     if failing_step < first_step_after_loading {
         // We can report a mistake in loading on another line than Docker does, so any error counts.
         return !certain_errors.is_empty();
@@ -111,7 +115,7 @@ fn overlap(one: Span, other: Span) -> bool {
 }
 
 /// Whether a problem is about a file that is untracked or ignored today. The deploy probably had that file too.
-fn lacks_untracked_file(problem: &Problem) -> bool {
+fn lacks_untracked_file(problem: &StackProblem) -> bool {
     let (StackProblemDetails::FileUnreadable { path, .. }
     | StackProblemDetails::EnvFileMissing { path, .. }) = &problem.fact
     else {

@@ -27,7 +27,7 @@ use crate::change::indirect_inputs::purpose::is_application_file;
 use crate::change::indirect_inputs::versions::FileVersions;
 use crate::change::indirect_inputs::visibility::{Audience, StatementId, Visibility};
 use crate::change::indirect_inputs::{ChangeReach, DeployUnknowns};
-use crate::repository::discovery::EnvironmentSet;
+use crate::repository::discovery::EnvironmentKinds;
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::base::script_format::{ScriptFormat, detect_script_format};
 
@@ -342,8 +342,8 @@ impl<'a> Trace<'a> {
 
         // `staging.env` does not apply to `stack.prod.yml`.
         let is_for_other_environment = || {
-            EnvironmentSet::named_in([&file.path])
-                .differs_from(EnvironmentSet::named_in(stack_files.iter().chain(env_files)))
+            EnvironmentKinds::named_in([&file.path])
+                .differs_from(EnvironmentKinds::named_in(stack_files.iter().chain(env_files)))
         };
         // A config, a secret or a service's `env_file` goes to the containers, and not to the deploy.
         !service_files.contains(&file.path)

@@ -9,7 +9,7 @@ use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::hidden::Redactions;
 use swarm_plan_core::source::Sources;
 use swarm_plan_core::stack::refused::Refused as Refusal;
-use swarm_plan_core::stack::{Problem, Stack, StackProblemDetails};
+use swarm_plan_core::stack::{Stack, StackProblem, StackProblemDetails};
 use swarm_plan_core::swarm::spec::Specs;
 use swarm_plan_core::swarm::validate;
 use swarm_plan_lint::analysis::contents::running;
@@ -314,7 +314,7 @@ fn remove_uncreatable_objects(specs: &mut Specs, stack: &Stack) {
 }
 
 /// Whether a problem records a size of a config or secret that some version of Swarm rejects.
-fn is_doubtful_size(problem: &Problem) -> bool {
+fn is_doubtful_size(problem: &StackProblem) -> bool {
     // No version rejects a file for being too large below this size.
     let lowest_limit = validate::SECRET_LIMIT as u64;
     matches!(problem.fact, StackProblemDetails::FileSize { size, .. } if size == 0 || size >= lowest_limit)

@@ -8,7 +8,7 @@ use swarm_plan_core::cluster::running::DeployedState;
 use swarm_plan_core::plan::diff::{self, Change, Object, Outcome};
 use swarm_plan_core::source::{Files, Sources};
 use swarm_plan_core::stack::environment::Environment;
-use swarm_plan_core::stack::{self, Step};
+use swarm_plan_core::stack::{self, RefusingStep};
 use swarm_plan_core::swarm::convert::{self, Existing};
 
 /// An exported file refers to no other files.
@@ -52,7 +52,7 @@ pub(super) fn differences(
     });
     let first_error = stack::verdict(stack.problems.iter().chain(&problems));
     // Converting the services is the CLI's last step. An error from the manager still leaves specs to compare.
-    let is_rejected_by_cli = first_error.is_some_and(|error| error.step <= Step::Services);
+    let is_rejected_by_cli = first_error.is_some_and(|error| error.step <= RefusingStep::Services);
     if is_rejected_by_cli {
         return None;
     }

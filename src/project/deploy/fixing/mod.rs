@@ -26,7 +26,7 @@ use std::path::{Path, PathBuf};
 
 use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_lint::analysis::Analysis;
-use swarm_plan_lint::analysis::fix::{self, Fixed, Refusal};
+use swarm_plan_lint::analysis::fix::{self, Fixed, SkippedFix};
 use swarm_plan_lint::rules;
 use swarm_plan_lint::rules::framework::diagnostic::Safety;
 use swarm_plan_lint::rules::framework::finding::Finding;
@@ -250,7 +250,7 @@ impl<'a> RepositoryFixer<'a> {
         files: &[SourceId],
         review: &mut Review,
         steps: &mut StepsOfFixes,
-    ) -> (Fixed, Vec<Refusal>) {
+    ) -> (Fixed, Vec<SkippedFix>) {
         let inputs = review.inputs;
         let mut analyze = |sources: &mut Sources| {
             let mut analyzed = inputs.findings(sources);
@@ -277,7 +277,7 @@ fn apply_given(
     texts: &Sources,
     files: &[SourceId],
     review: &mut Review,
-) -> (Fixed, Vec<Refusal>) {
+) -> (Fixed, Vec<SkippedFix>) {
     let inputs = review.inputs;
     // The first analysis is that of `texts`, and takes the findings out of `pending`. Later ones only verify the
     // result.

@@ -12,7 +12,7 @@ use swarm_plan_core::stack::Stack;
 use swarm_plan_core::stack::loader::{ComposeUse, MisreadLine};
 use swarm_plan_core::stack::model::Deploy;
 use swarm_plan_lint::analysis::Analysis;
-use swarm_plan_lint::analysis::fix::Refusal;
+use swarm_plan_lint::analysis::fix::SkippedFix;
 use swarm_plan_lint::behavior::message_format::backticked;
 use swarm_plan_lint::deploy_tools::shell_file::misread::referenced_names;
 use swarm_plan_lint::rules::framework::finding::Finding;
@@ -47,7 +47,7 @@ impl OtherReaders {
         guard: &FixSafetyGuard,
         texts: &Sources,
         analysis: &mut Analysis,
-    ) -> Vec<Refusal> {
+    ) -> Vec<SkippedFix> {
         let Analysis { stack, diagnostics, .. } = analysis;
         let compose = *self.compose.get_or_init(|| compose_reason(stack));
         let lines: BTreeMap<_, _> =

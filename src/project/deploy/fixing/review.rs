@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use swarm_plan_core::parallel::in_parallel;
 use swarm_plan_core::source::{SourceId, Sources, Span};
 use swarm_plan_lint::analysis::Analysis;
-use swarm_plan_lint::analysis::fix::{AnalyzedSources, FixReview, FixTrial, Objection, Refusal};
+use swarm_plan_lint::analysis::fix::{AnalyzedSources, FixReview, FixTrial, Objection, SkippedFix};
 use swarm_plan_lint::behavior::message_format::backticked;
 use swarm_plan_lint::rules::framework::finding::Finding;
 use swarm_plan_lint::rules::framework::rule::Group;
@@ -104,7 +104,7 @@ impl<'a> Review<'a> {
     /// finding, such as an unescaped `$`, so that the value in use may not be the one in the file.
     ///
     /// Returns the index of each such finding, with the reason.
-    fn spare_doubtful_passwords(&self, analysis: &mut Analysis) -> Vec<Refusal> {
+    fn spare_doubtful_passwords(&self, analysis: &mut Analysis) -> Vec<SkippedFix> {
         let doubtful = analysis.stack.exposures.iter().filter(|it| {
             self.doubtful_passwords.contains(&(it.service.clone(), it.leak.name.clone()))
         });
@@ -250,7 +250,7 @@ impl FixReview for Review<'_> {
         texts: &Sources,
         analysis: &mut Analysis,
         _: &mut dyn FnMut(&mut Sources) -> Analysis,
-    ) -> Vec<Refusal> {
+    ) -> Vec<SkippedFix> {
         if analysis.diagnostics.iter().all(|it| it.fix.is_none()) {
             return Vec::new();
         }

@@ -44,7 +44,7 @@ pub use assembling::inventory::{
 };
 pub use assembling::skipped_files::SkippedFile;
 pub use base::deploy_facts::{CommandExports, DeployEvidence, DeployFacts, DeployId, Qualifier};
-pub use base::name_words::EnvironmentSet;
+pub use base::name_words::EnvironmentKinds;
 pub use base::path::is_template;
 pub use base::purpose::{is_retired, is_spare, mentions_swarm};
 pub use base::route::{DeployRoute, DeploySite};

@@ -1,7 +1,7 @@
 //! Reports ignored keys for which Docker prints a warning.
 
 use swarm_plan_core::stack::fact::StackProblemDetails;
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 use swarm_plan_core::yaml::Node;
 
 use crate::behavior::message_format::{backticked, backticked_snippet};
@@ -22,7 +22,7 @@ const TMPFS_SIZE_SINCE: u8 = 6;
 ///
 /// It is only info if nothing is lost, for example because the value is the default, or because a mount or a port
 /// already does the job of the key.
-pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
+pub(super) fn check(problem: &StackProblem, context: &mut RuleContext) {
     // `restart` has its own rule, `restart-key`.
     let key = match &problem.fact {
         StackProblemDetails::UnsupportedKey { key } if key != "restart" => key,
@@ -119,7 +119,7 @@ fn for_devices(devices: &Node) -> Help {
 }
 
 /// Returns the help for `shm_size`.
-fn for_shared_memory(problem: &Problem, context: &RuleContext) -> String {
+fn for_shared_memory(problem: &StackProblem, context: &RuleContext) -> String {
     let mount = context.readonly_entry_at(problem.span).and_then(|it| for_shm_size(&it));
     let mount = mount.as_deref().unwrap_or("{type: tmpfs, target: /dev/shm, tmpfs: {size: BYTES}}");
     let version = raise_version_hint(TMPFS_SIZE_SINCE, context);

@@ -1,7 +1,7 @@
 //! Docker ignores a key and prints no warning.
 
 use swarm_plan_core::stack::fact::StackProblemDetails;
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 use swarm_plan_core::value::keyword::ServiceMode;
 use swarm_plan_core::yaml::{Node, Value};
 
@@ -19,7 +19,7 @@ use crate::rules::shared::tmpfs;
 ///
 /// It is only info if nothing is lost: the value is the default, another setting does the same job (`is_replaced`), or
 /// the service doesn't need a start order.
-pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
+pub(super) fn check(problem: &StackProblem, context: &mut RuleContext) {
     let StackProblemDetails::IgnoredKey { key } = &problem.fact else { return };
 
     let entry = context.readonly_entry_at(problem.span);
@@ -70,7 +70,7 @@ pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
 
 /// Returns the help for the key `tmpfs`, which Swarm ignores. It proposes a mount of type `tmpfs` under `volumes` for
 /// the first path that doesn't have the option `exec`, which such a mount lacks.
-fn tmpfs_help(problem: &Problem, context: &RuleContext) -> String {
+fn tmpfs_help(problem: &StackProblem, context: &RuleContext) -> String {
     let value = context.readonly_entry_at(problem.span).map(|it| it.node());
     let items = value.map_or(&[][..], |it| it.as_list().unwrap_or(std::slice::from_ref(it)));
     let paths = items.iter().filter_map(Node::as_text);

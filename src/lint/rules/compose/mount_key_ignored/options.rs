@@ -1,7 +1,7 @@
 //! Docker ignores an option of a mount.
 
 use swarm_plan_core::stack::fact::StackProblemDetails;
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 
 use crate::behavior::message_format::{
     backticked, closest_spelling, did_you_mean, spelling_fix_title,
@@ -12,7 +12,7 @@ use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 
 /// Reports an option in the short form of a mount that Docker drops, such as `z` in `./data:/data:z`.
-pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
+pub(super) fn check(problem: &StackProblem, context: &mut RuleContext) {
     let StackProblemDetails::IgnoredOption { option } = &problem.fact else { return };
 
     let help = match option.as_str() {

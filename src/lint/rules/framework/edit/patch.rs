@@ -4,14 +4,14 @@ use std::ops::Range;
 
 use swarm_plan_core::source::{SourceMapping, Span, ValueLocation};
 
-use crate::rules::framework::diagnostic::{Change, Edit, Effect, Fix, Safety};
+use crate::rules::framework::diagnostic::{Edit, Fix, FixEffect, Safety, TreeChange};
 use crate::rules::framework::edit::layout;
 
 /// A set of non-overlapping edits that are applied together.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Patch {
     pub edits: Vec<Edit>,
-    pub changes: Vec<Change>,
+    pub changes: Vec<TreeChange>,
 }
 
 impl Patch {
@@ -52,7 +52,7 @@ impl Patch {
 
     fn fix(self, title: String, safety: Safety) -> Fix {
         let Self { edits, changes } = self;
-        let effect = Effect::Changed;
+        let effect = FixEffect::Changed;
         let services = [].into();
         Fix { title, safety, edits, changes, effect, services }
     }
@@ -99,13 +99,13 @@ impl Patch {
 
     /// Records that the key at `span` is removed or renamed, or that the value at `span` changes.
     pub(super) fn changing(mut self, span: Span) -> Self {
-        self.changes.push(Change { span, adds: None });
+        self.changes.push(TreeChange { span, adds: None });
         self
     }
 
     /// Records that `key` is added to `mapping`.
     pub(super) fn adding(mut self, mapping: Span, key: &str) -> Self {
-        self.changes.push(Change { span: mapping, adds: Some(key.to_owned()) });
+        self.changes.push(TreeChange { span: mapping, adds: Some(key.to_owned()) });
         self
     }
 }

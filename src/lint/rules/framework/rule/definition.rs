@@ -5,7 +5,7 @@ use swarm_plan_core::cluster;
 use swarm_plan_core::plan::diff::Diff;
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::exposure::Exposure;
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 use swarm_plan_core::stack::{Service, Stack};
 
 use crate::rules::framework::diagnostic::Severity;
@@ -138,7 +138,7 @@ impl Rule {
 #[derive(Clone, Copy, Debug)]
 pub enum Check {
     /// Runs for each problem from loading or converting the stack.
-    Problem(fn(&Problem, &mut RuleContext)),
+    Problem(fn(&StackProblem, &mut RuleContext)),
     /// Runs for each service.
     Service(fn(&Named<Service>, &Stack, &mut RuleContext)),
     /// Runs for each location that exposes a secret.

@@ -6,7 +6,7 @@ use std::sync::{Arc, OnceLock};
 
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::source::{Files, Named, NoFiles, SourceId, Sources, Span, ValueLocation};
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 use swarm_plan_core::stack::unknown::UnknownValues;
 use swarm_plan_core::stack::{File, Search, Service, Stack};
 use swarm_plan_core::value::namespace::Namespace;
@@ -50,7 +50,7 @@ pub struct RuleContext<'a> {
     /// The service that is being checked.
     pub service: Option<&'a str>,
     /// The problem that is being checked. Docker's error for it is added to each finding as a note.
-    pub problem: Option<&'a Problem>,
+    pub problem: Option<&'a StackProblem>,
     pub out: CollectedFindings,
     /// How the running check comes to its findings.
     pub origin: FindingOrigin,

@@ -2,7 +2,7 @@
 
 use swarm_plan_core::sentence::Sentence;
 use swarm_plan_core::stack::fact::StackProblemDetails;
-use swarm_plan_core::stack::problem::{Problem, Step};
+use swarm_plan_core::stack::problem::{RefusingStep, StackProblem};
 use swarm_plan_core::stack::refused::Refused;
 use swarm_plan_core::value::release::Release;
 
@@ -12,7 +12,7 @@ use crate::rules::framework::finding::{Finding, NoteRole, Stated};
 /// the error that Docker prints. Does nothing if Docker accepts the problem.
 ///
 /// `docker stack deploy` isn't atomic, so the step at which it fails decides what it leaves behind.
-pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Finding<Stated>) {
+pub(super) fn add_docker_notes(problem: &StackProblem, finding: &mut Finding<Stated>) {
     // Older versions of Docker accept a duplicate key. Say so, or a user who deploys this file every day would take the
     // error for a false alarm.
     if matches!(problem.fact, StackProblemDetails::DuplicateKey { .. }) {
@@ -35,15 +35,22 @@ pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Finding<Stated>)
     };
 
     finding.note(match refusal.step {
-        Step::Name => "Docker will reject the name.".to_owned(),
-        Step::Read | Step::File(..) | Step::Image => format!("{docker} will reject the file."),
-        Step::Networks => format!("{deploy} will fail before it creates anything."),
-        Step::Secrets | Step::Configs | Step::Services => {
+        RefusingStep::Name => "Docker will reject the name.".to_owned(),
+        RefusingStep::Read | RefusingStep::File(..) | RefusingStep::Image => {
+            format!("{docker} will reject the file.")
+        }
+        RefusingStep::Networks => format!("{deploy} will fail before it creates anything."),
+        RefusingStep::Secrets | RefusingStep::Configs | RefusingStep::Services => {
             format!("{deploy} will fail before it updates any service.")
         }
-        Step::Manager => format!("{deploy} will fail, and might leave the stack partly updated."),
+        RefusingStep::Manager => {
+            format!("{deploy} will fail, and might leave the stack partly updated.")
+        }
     });
-    if matches!(refusal.step, Step::Secrets | Step::Configs | Step::Services) {
+    if matches!(
+        refusal.step,
+        RefusingStep::Secrets | RefusingStep::Configs | RefusingStep::Services
+    ) {
         finding.add_note(NoteRole::Detail, "It might create networks first.".to_owned());
     }
     if let Some(error) = error(problem) {
@@ -53,7 +60,7 @@ pub(super) fn add_docker_notes(problem: &Problem, finding: &mut Finding<Stated>)
 
 /// Returns Docker's error, or `None` if it might repeat a secret: an interpolated value, a line of
 /// an env file, or a value that could not be converted.
-fn error(problem: &Problem) -> Option<Sentence> {
+fn error(problem: &StackProblem) -> Option<Sentence> {
     match problem.fact {
         StackProblemDetails::Interpolation { .. }
         | StackProblemDetails::Cast { .. }

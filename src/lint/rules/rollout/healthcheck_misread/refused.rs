@@ -1,14 +1,14 @@
 //! Health checks that Docker or the manager refuses.
 
 use swarm_plan_core::stack::fact::StackProblemDetails;
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 use swarm_plan_core::stack::refused::Refused;
 
 use crate::behavior::message_format::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
+pub(super) fn check(problem: &StackProblem, context: &mut RuleContext) {
     match &problem.fact {
         StackProblemDetails::TestAndDisable => {
             let test = context.editable_entry_at(problem.span).and_then(|it| it.child("test"));

@@ -16,13 +16,13 @@ use crate::rules::shared::inventory_facts::published_places;
 /// The running services that publish one port, by publish mode.
 #[derive(Default)]
 struct PortOwners<'a> {
-    ingress: Option<&'a Named<cluster::Service>>,
-    host: Option<&'a Named<cluster::Service>>,
+    ingress: Option<&'a Named<cluster::ListedService>>,
+    host: Option<&'a Named<cluster::ListedService>>,
 }
 
 impl<'a> PortOwners<'a> {
     /// Returns the service because of which the manager refuses `port`. It accepts two ports in host mode.
-    fn conflicting(&self, port: &PortConfig) -> Option<&'a Named<cluster::Service>> {
+    fn conflicting(&self, port: &PortConfig) -> Option<&'a Named<cluster::ListedService>> {
         if port.is_ingress() { self.ingress.or(self.host) } else { self.ingress }
     }
 }
@@ -73,7 +73,7 @@ fn report(
     service: &Named<Service>,
     port: &PortConfig,
     at: ValueLocation,
-    other: &Named<cluster::Service>,
+    other: &Named<cluster::ListedService>,
     deployment: &StackOnCluster,
     context: &mut RuleContext,
 ) {

@@ -1,11 +1,11 @@
 //! Paths with `~` without a home directory.
 
 use swarm_plan_core::stack::fact::StackProblemDetails;
-use swarm_plan_core::stack::problem::Problem;
+use swarm_plan_core::stack::problem::StackProblem;
 
 use crate::rules::framework::rule::RuleContext;
 
-pub(super) fn check(problem: &Problem, context: &mut RuleContext) {
+pub(super) fn check(problem: &StackProblem, context: &mut RuleContext) {
     if !matches!(problem.fact, StackProblemDetails::HomeUnset) {
         return;
     }

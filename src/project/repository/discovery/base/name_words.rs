@@ -41,9 +41,9 @@ pub(crate) fn environment(word: &str) -> Option<usize> {
 
 /// The kinds of environments that some names mention, with a bit for each [`environment`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct EnvironmentSet(u8);
+pub struct EnvironmentKinds(u8);
 
-impl EnvironmentSet {
+impl EnvironmentKinds {
     /// Returns the environments among the words of paths or names.
     pub fn named_in(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
         // This runs for each pair of stacks, so all words share one buffer.

@@ -13,7 +13,7 @@ use crate::repository::discovery::base::stack_definition::{StackDefinition, depl
 
 /// The kinds of environments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stage {
+pub enum EnvironmentKind {
     Production,
     Staging,
     Development,
@@ -24,7 +24,7 @@ pub enum Stage {
 /// What a word of a path can mean. Where it stands decides which meaning applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PathWordMeaning {
-    Environment(Stage),
+    Environment(EnvironmentKind),
     /// The file is for a developer's machine.
     Workstation,
     /// A file with services of this name is for builds, tests or development.
@@ -56,26 +56,32 @@ fn meanings(word: &str) -> &'static [PathWordMeaning] {
     };
 
     match word {
-        "prod" | "production" | "prd" | "live" => &[Environment(Stage::Production)],
-        "staging" | "stage" | "stg" | "preprod" | "preview" => &[Environment(Stage::Staging)],
+        "prod" | "production" | "prd" | "live" => &[Environment(EnvironmentKind::Production)],
+        "staging" | "stage" | "stg" | "preprod" | "preview" => {
+            &[Environment(EnvironmentKind::Staging)]
+        }
 
-        "dev" | "development" | "local" => &[Environment(Stage::Development), Workstation, Local],
-        "develop" => &[Environment(Stage::Development)],
+        "dev" | "development" | "local" => {
+            &[Environment(EnvironmentKind::Development), Workstation, Local]
+        }
+        "develop" => &[Environment(EnvironmentKind::Development)],
         "devel" | "localhost" => &[Workstation, Local],
         "debug" | "build" => &[Local],
 
-        "qa" | "uat" => &[Environment(Stage::Test)],
-        "testing" | "ci" => &[Environment(Stage::Test), Local],
-        "test" => &[Environment(Stage::Test), Local, SampleDirectory, Illustration],
-        "tests" => &[Environment(Stage::Test), Local, SampleDirectory, Illustration, TestSuite],
+        "qa" | "uat" => &[Environment(EnvironmentKind::Test)],
+        "testing" | "ci" => &[Environment(EnvironmentKind::Test), Local],
+        "test" => &[Environment(EnvironmentKind::Test), Local, SampleDirectory, Illustration],
+        "tests" => {
+            &[Environment(EnvironmentKind::Test), Local, SampleDirectory, Illustration, TestSuite]
+        }
         "e2e" => &[Local, Illustration, TestSuite],
         "spec" => &[Illustration, TestSuite],
         "testdata" => &[SampleDirectory, Illustration, TestSuite],
         "__tests__" => &[TestSuite],
 
-        "demo" => &[Environment(Stage::Demo), SampleDirectory],
+        "demo" => &[Environment(EnvironmentKind::Demo), SampleDirectory],
         "example" | "sample" => {
-            &[Environment(Stage::Demo), SampleDirectory, SampleFile, Illustration]
+            &[Environment(EnvironmentKind::Demo), SampleDirectory, SampleFile, Illustration]
         }
         "examples" | "samples" | "fixtures" | "docs" => &[SampleDirectory, Illustration],
         "template" => &[SampleDirectory, SampleFile],
@@ -100,7 +106,7 @@ pub(crate) fn means(word: &str, meaning: PathWordMeaning) -> bool {
 }
 
 /// Returns the kind of environment that a lowercase word names.
-pub(crate) fn stage(word: &str) -> Option<Stage> {
+pub(crate) fn stage(word: &str) -> Option<EnvironmentKind> {
     meanings(word).iter().find_map(|it| match it {
         PathWordMeaning::Environment(stage) => Some(*stage),
         _ => None,
@@ -233,12 +239,12 @@ pub fn is_retired(file: &str) -> bool {
 pub fn is_spare(file: &str) -> bool {
     let is_trial = |word: &String| {
         matches!(word.as_str(), "test" | "tests" | "testing" | "examples" | "samples" | "fixtures")
-            || stage(word) == Some(Stage::Demo)
+            || stage(word) == Some(EnvironmentKind::Demo)
             || means(word, PathWordMeaning::TestSuite)
     };
     let says_so = |word: &String| {
         is_trial(word)
-            || stage(word) == Some(Stage::Development)
+            || stage(word) == Some(EnvironmentKind::Development)
             || means(word, PathWordMeaning::Workstation)
             || matches!(word.as_str(), "copy" | "debug" | "draft" | "old" | "orig" | "tmp")
     };

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use crate::repository::discovery::base::name_words::EnvironmentSet;
+use crate::repository::discovery::base::name_words::EnvironmentKinds;
 use crate::repository::discovery::base::placeholder;
 use crate::repository::discovery::base::play_hosts::{HostCondition, TaskHosts};
 
@@ -127,7 +127,7 @@ impl DeployRoute {
     /// name different environments.
     pub fn meets(&self, other: &Self) -> bool {
         let chosen = |route: &Self| {
-            EnvironmentSet::named_in(route.branches.iter().map(|branch| &branch.arm))
+            EnvironmentKinds::named_in(route.branches.iter().map(|branch| &branch.arm))
         };
         let is_apart = self.target.differs_from(&other.target)
             || (self.excludes(other) && chosen(self).differs_from(chosen(other)));

@@ -7,7 +7,7 @@ use swarm_plan_lint::deploy_tools::Tool;
 
 use crate::repository::discovery::base::deploy_facts::{DeployEvidence, DeployFacts};
 use crate::repository::discovery::base::name_words::{
-    EnvironmentSet, GENERIC, split_lowercase_words, stem_words,
+    EnvironmentKinds, GENERIC, split_lowercase_words, stem_words,
 };
 use crate::repository::discovery::base::path;
 use crate::repository::discovery::base::purpose::{
@@ -109,7 +109,7 @@ fn is_clearly_local(file: &str) -> bool {
 
 /// Whether the path of a file names production or staging.
 pub(crate) fn is_for_production(file: &str) -> bool {
-    EnvironmentSet::named_in([file]).has_servers()
+    EnvironmentKinds::named_in([file]).has_servers()
 }
 
 /// Whether a file is called like `stack.yml` and has a `deploy` key, so that a key of Compose in it is a mistake.
@@ -176,7 +176,7 @@ fn reserves_gpu(text: &str) -> bool {
 #[derive(Debug, Default, PartialEq)]
 pub(crate) struct NodesByEnvironment {
     /// The environments of each file that shows a second node.
-    with_second_node: BTreeSet<EnvironmentSet>,
+    with_second_node: BTreeSet<EnvironmentKinds>,
     has_production: bool,
 }
 
@@ -204,7 +204,7 @@ impl NodesByEnvironment {
 
         let files = stacks.map(|(file, _)| file).chain(joining.map(|it| &it.path));
         Self {
-            with_second_node: files.map(|it| EnvironmentSet::named_in([it])).collect(),
+            with_second_node: files.map(|it| EnvironmentKinds::named_in([it])).collect(),
             has_production,
         }
     }
@@ -214,7 +214,7 @@ impl NodesByEnvironment {
         let is_for_development =
             FileRole::of_stack(stack, facts, self.has_production) == FileRole::Development;
         let targets: Vec<_> = facts.routes.iter().filter_map(DeployRoute::destination).collect();
-        let own = EnvironmentSet::named_in(stack.files.iter().chain(&stack.name).chain(&targets));
+        let own = EnvironmentKinds::named_in(stack.files.iter().chain(&stack.name).chain(&targets));
 
         NodeSigns {
             has_second_node: !is_for_development

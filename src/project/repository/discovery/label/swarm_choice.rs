@@ -11,7 +11,7 @@ use swarm_plan_lint::deploy_tools::Tool;
 use swarm_plan_lint::deploy_tools::command::SwarmSelection;
 
 use crate::repository::discovery::base::deploy_facts::DeployFacts;
-use crate::repository::discovery::base::name_words::EnvironmentSet;
+use crate::repository::discovery::base::name_words::EnvironmentKinds;
 use crate::repository::discovery::base::stack_definition::StackDefinition;
 
 /// Keeps the commands that reports suggest from going to the wrong swarm.
@@ -78,7 +78,7 @@ fn placeholder(facts: &DeployFacts) -> SwarmSelection {
 /// What distinguishes a deploy from others with the same stack name.
 struct DeployVariant<'a> {
     stack: &'a StackDefinition,
-    environments: EnvironmentSet,
+    environments: EnvironmentKinds,
     /// The variables of its entry, if only the settings list it.
     listed_variables: Option<BTreeMap<String, String>>,
     selects_swarm: bool,
@@ -89,7 +89,7 @@ impl<'a> DeployVariant<'a> {
         let entry = facts.entry.as_ref().filter(|_| facts.routes.is_empty());
         Self {
             stack,
-            environments: EnvironmentSet::named_in(&facts.keywords),
+            environments: EnvironmentKinds::named_in(&facts.keywords),
             listed_variables: entry.map(|it| it.deploy.variables.clone()),
             selects_swarm: selects_swarm(facts),
         }

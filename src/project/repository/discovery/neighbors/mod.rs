@@ -27,7 +27,7 @@ use swarm_plan_core::stack::neighborhood::{
 use swarm_plan_core::stack::neighbors::{NeighborStack, SameSwarmEvidence};
 
 use crate::repository::discovery::base::deploy_facts::DeployEvidence;
-use crate::repository::discovery::base::name_words::EnvironmentSet;
+use crate::repository::discovery::base::name_words::EnvironmentKinds;
 use crate::repository::discovery::base::route::{DeployRoute, DeploySite, DeployTarget};
 use crate::repository::discovery::neighbors::variants::{Numbering, StackTraits, common_folder};
 
@@ -542,12 +542,14 @@ impl NeighborCandidate {
     }
 
     /// Returns the environments that the names of its files, scripts, jobs and arguments mention.
-    fn environments(&self) -> EnvironmentSet {
+    fn environments(&self) -> EnvironmentKinds {
         let of_routes = self.routes.iter().flat_map(|route| {
             let arms = route.branches.iter().map(|it| &it.arm);
             arms.chain([&route.run]).chain(route.target.name())
         });
-        EnvironmentSet::named_in(self.relative_files.iter().chain(&self.env_files).chain(of_routes))
+        EnvironmentKinds::named_in(
+            self.relative_files.iter().chain(&self.env_files).chain(of_routes),
+        )
     }
 
     /// Whether one run deploys both, and so adds the services of both to one stack.

@@ -12,7 +12,7 @@ use swarm_plan_core::stack::neighbors::{NeighborService, NeighborStack, SameSwar
 use swarm_plan_core::value::namespace::Namespace;
 
 use crate::repository::discovery::base::name_words::{
-    EnvironmentSet, environment, split_lowercase_words,
+    EnvironmentKinds, environment, split_lowercase_words,
 };
 use crate::repository::discovery::neighbors::Home;
 
@@ -55,7 +55,7 @@ pub(super) struct StackTraits {
     /// Whether neither a script nor the user says that it is deployed.
     is_guessed: bool,
     /// The environments that its name and path mention.
-    environments: EnvironmentSet,
+    environments: EnvironmentKinds,
     /// The words of its path.
     words: usize,
     /// The words of its path that name neither an environment nor a variant.
@@ -125,7 +125,7 @@ impl StackTraits {
         let file = home.files.first().map_or(Path::new(""), PathBuf::as_path);
         let mut words =
             split_lowercase_words(&file.strip_prefix(folder).unwrap_or(file).to_string_lossy());
-        let environments = EnvironmentSet::named_in(words.iter().chain([&home.name]));
+        let environments = EnvironmentKinds::named_in(words.iter().chain([&home.name]));
         let all_words = numbers.of(&words.join(" "));
         // Without these words, `shop/prod.yml` and `shop/staging.yml` have the same `own_words`.
         words.retain(|it| environment(it).is_none() && !VARIANTS.contains(&it.as_str()));
