@@ -2,6 +2,7 @@
 
 mod known_releases;
 mod plain_code;
+mod visibility;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;

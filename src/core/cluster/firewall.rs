@@ -124,7 +124,7 @@ impl Firewall {
 
     /// Whether `ports` are open to `from`, which is the name and address of a node, or `None` for
     /// an arbitrary client.
-    pub fn lets_in(&self, from: Option<(&str, &str)>, ports: &Ports) -> bool {
+    pub(crate) fn lets_in(&self, from: Option<(&str, &str)>, ports: &Ports) -> bool {
         self.default.value == FirewallAction::Allow
             || self.allow.iter().any(|rule| {
                 rule.from.meets(from) && rule.ports.iter().any(|allowed| allowed.covers(ports))

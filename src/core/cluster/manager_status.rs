@@ -33,8 +33,7 @@ impl Node {
     }
 
     /// Records the reachability, unless the state of the node says the same. Set that state first.
-    #[doc(hidden)]
-    pub fn set_reachability(&mut self, reachability: Reachability) {
+    pub(crate) fn set_reachability(&mut self, reachability: Reachability) {
         let is_implied =
             (reachability == Reachability::Reachable) == (self.state.value == NodeStatus::Ready);
         self.reachability = (!is_implied).then_some(reachability);

@@ -106,7 +106,7 @@ impl Snapshot {
     /// Up-to-date tasks lose their specs, and so do ended tasks. But if a task of a service has an error or has exited,
     /// its ended tasks of other versions keep their specs, to identify the versions that failed and those that worked.
     /// So do those of a service whose mounts or paths have changed, to show where its data was.
-    pub fn keep_old_task_specs(&mut self) {
+    pub(crate) fn keep_old_task_specs(&mut self) {
         let templates: FxHashMap<String, &Value> = (self.services.iter().flatten())
             .filter_map(|it| Some((text(it, "/ID"), it.pointer("/Spec/TaskTemplate")?)))
             .collect();

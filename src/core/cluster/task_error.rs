@@ -52,7 +52,7 @@ impl<Text> TaskError<Text> {
 
 impl TaskError {
     /// Returns the error without owning its texts.
-    pub fn borrowed(&self) -> TaskError<&str> {
+    pub(crate) fn borrowed(&self) -> TaskError<&str> {
         self.map(String::as_str)
     }
 }

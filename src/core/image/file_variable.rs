@@ -163,7 +163,7 @@ pub fn takes_secret_name(image: &str, variable: &str) -> bool {
 }
 
 /// Describes the content of the file that a variable names, if that is not the plain value.
-pub fn secret_format(image: &str, variable: &str) -> Option<&'static str> {
+pub(crate) fn secret_format(image: &str, variable: &str) -> Option<&'static str> {
     program_for_image(image)?.secret_formats.get(variable).map(String::as_str)
 }
 

@@ -40,7 +40,7 @@ impl ImageLayout {
     }
 
     /// Returns the paths in the build context from which the file at an absolute path can come, the last copy first.
-    pub fn origins_in_context(&self, path: &str) -> Vec<String> {
+    pub(crate) fn origins_in_context(&self, path: &str) -> Vec<String> {
         let copies = self.copies.iter().rev().filter(|it| it.is_from_context);
         copies.flat_map(|it| it.origins(path)).collect()
     }

@@ -38,9 +38,10 @@ pub use base::absent_programs;
 pub use end_of_life::{checked, ended_by};
 
 pub use completions::{names, variables, versions};
+pub(crate) use file_variable::secret_format;
 pub use file_variable::{Both, FileVariable, file_variable, file_variables};
 pub(crate) use file_variable::{depends_on_version, later_version, plain_variable};
-pub use file_variable::{secret_format, secret_reference, takes_secret_name};
+pub use file_variable::{secret_reference, takes_secret_name};
 pub use mirror::upstream;
 pub use official::is_official;
 pub use product::recognized;

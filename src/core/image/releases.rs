@@ -14,7 +14,7 @@ pub type ReleaseNumber = [u32; 3];
 pub const ANY_LATER: u32 = u32::MAX;
 
 /// Completes the numbers of a release with `missing`.
-pub fn release_number(numbers: &[u32], missing: u32) -> ReleaseNumber {
+pub(crate) fn release_number(numbers: &[u32], missing: u32) -> ReleaseNumber {
     std::array::from_fn(|at| numbers.get(at).copied().unwrap_or(missing))
 }
 

@@ -15,7 +15,7 @@ use rustc_hash::{FxHashMap, FxHashSet};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The name of the routing mesh's network.
-pub const INGRESS: &str = "ingress";
+pub(crate) const INGRESS: &str = "ingress";
 
 /// The address usage of one overlay network.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -74,7 +74,8 @@ pub use crate::swarm::local_data::{
     node_local_storage, path_contains,
 };
 pub use address::AddressUsage;
-pub use address::{Addresses, INGRESS};
+pub use address::Addresses;
+pub(crate) use address::INGRESS;
 pub use after_loss::after_loss;
 pub use assume::assume;
 pub use assume::hash_assumed_values;

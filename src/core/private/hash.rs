@@ -91,7 +91,11 @@ impl<'a> StoredHash<'a> {
     }
 
     /// Returns the first of the ascending `lengths` for which this is the hash of the start of `text`.
-    pub fn length_in(self, text: &str, mut lengths: impl Iterator<Item = usize>) -> Option<usize> {
+    pub(crate) fn length_in(
+        self,
+        text: &str,
+        mut lengths: impl Iterator<Item = usize>,
+    ) -> Option<usize> {
         let mut hasher = Sha256::new_with_prefix(self.salt);
         let mut done = 0;
         lengths.find(|&length| {

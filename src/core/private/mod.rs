@@ -168,7 +168,7 @@ impl PrivateText {
     }
 
     /// Records a free text that the deploy sends. What no outside variable has supplied comes from the files.
-    pub fn add_sent(&mut self, text: &str) {
+    pub(crate) fn add_sent(&mut self, text: &str) {
         if self.origin != TextOrigin::Swarm {
             for piece in pieces::of(text) {
                 if !self.is_known(piece) && !self.has_outside_value(piece) {
@@ -180,14 +180,14 @@ impl PrivateText {
     }
 
     /// Records a free text of the running stack.
-    pub fn add_running(&mut self, text: &str) {
+    pub(crate) fn add_running(&mut self, text: &str) {
         for range in self.private_pieces(text) {
             self.quotable.insert(text[range].to_owned());
         }
     }
 
     /// Records a password that the detectors have found in the running stack.
-    pub fn add_running_password(&mut self, password: &str) {
+    pub(crate) fn add_running_password(&mut self, password: &str) {
         self.of_passwords.extend(pieces::of(password).map(str::to_owned));
     }
 

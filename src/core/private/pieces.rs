@@ -28,7 +28,7 @@ pub(super) fn quoted_forms(piece: &str) -> [&str; 2] {
 }
 
 /// Returns the byte ranges at which a `text` has a `piece`, whatever the case of its ASCII letters is.
-pub fn find_in_any_case(text: &str, piece: &str) -> impl Iterator<Item = Range<usize>> {
+pub(crate) fn find_in_any_case(text: &str, piece: &str) -> impl Iterator<Item = Range<usize>> {
     let places = text.as_bytes().windows(piece.len().max(1)).enumerate();
     places
         .filter(|(_, it)| it.eq_ignore_ascii_case(piece.as_bytes()))

@@ -47,7 +47,8 @@ pub use crate::cluster::update_state::UpdateState;
 pub use container::{Behaviour, Containers, Fault, FaultKind};
 pub use dead_end::{DeadEnd, DeadEndKind, PATIENCE, dead_ends};
 pub use dirty::{EffectOnTasks, effect};
-pub use run::{MOST_TASKS, play, play_by, play_on};
+pub(crate) use run::play_on;
+pub use run::{play, play_by};
 pub use scenario::{Action, Older, Scenario, ScenarioAction, Start, listed, running};
 pub use settled::Settled;
 pub use timeline::{

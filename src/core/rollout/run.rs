@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The maximum number of tasks in a simulation. Beyond it, [`Timeline::is_cut`] is set.
-pub const MOST_TASKS: usize = 100_000;
+pub(crate) const MOST_TASKS: usize = 100_000;
 /// The maximum number of events in a simulation.
 const MAX_EVENTS: usize = 1_000_000;
 
@@ -37,7 +37,7 @@ pub fn play_by(scenario: &Scenario, choice: TieBreaker) -> Timeline {
 
 /// Like [`play_by`], but some tasks start with an older spec, as after a paused update. The next
 /// update of their service replaces them.
-pub fn play_on(scenario: &Scenario, older: &[Older], choice: TieBreaker) -> Timeline {
+pub(crate) fn play_on(scenario: &Scenario, older: &[Older], choice: TieBreaker) -> Timeline {
     let changes_node =
         |it: &ScenarioAction| matches!(it.action, Action::Node(_) | Action::RemoveNode(_));
     // The nodes are copied only if a step changes one.

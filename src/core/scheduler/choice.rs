@@ -69,7 +69,7 @@ impl TieBreaker {
     }
 
     /// Reorders equally good candidates in place.
-    pub fn arrange<T>(&mut self, items: &mut [T]) {
+    pub(crate) fn arrange<T>(&mut self, items: &mut [T]) {
         match self {
             Self::ByName => {}
             Self::Reverse => items.reverse(),

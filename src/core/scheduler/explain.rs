@@ -97,7 +97,7 @@ impl State<'_> {
     }
 
     /// Returns the index of the first filter that rejects `node`, in Swarm's order.
-    pub fn first_refusal(&self, demand: &Demand, live: &Live, node: u32) -> Option<usize> {
+    pub(crate) fn first_refusal(&self, demand: &Demand, live: &Live, node: u32) -> Option<usize> {
         let candidate = self.candidate(node, live.on(node));
         filters::ALL.iter().position(|it| (it.applies)(demand) && !(it.admits)(demand, &candidate))
     }

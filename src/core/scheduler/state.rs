@@ -246,7 +246,7 @@ impl<'a> State<'a> {
     }
 
     /// Starts to shut down a live task. It stops counting as a replica but keeps its resources.
-    pub fn retire(&mut self, node: u32, live: &mut Live) {
+    pub(crate) fn retire(&mut self, node: u32, live: &mut Live) {
         live.remove(node);
         self.load_index.touch(node);
         let state = &mut self.nodes[node as usize];

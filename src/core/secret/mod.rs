@@ -135,7 +135,7 @@ fn find_in(text: &Text, is_script: bool) -> Vec<Leak> {
 
 /// Returns the credentials in a command given as a list of arguments, each with the index of its
 /// argument.
-pub fn find_in_words(words: &[&str]) -> Vec<(usize, Leak)> {
+pub(crate) fn find_in_words(words: &[&str]) -> Vec<(usize, Leak)> {
     // The search sees each argument with its variables replaced, so that it finds the default in `${PASSWORD:-…}`.
     let written: Vec<InterpolatedText> =
         words.iter().map(|it| InterpolatedText::interpolated(it)).collect();

@@ -18,7 +18,8 @@ mod wrappers;
 
 pub use line::{CommandLine, CommandWord, ProgramInvocation};
 pub use parse::{ParsedScript, parse};
-pub use pieces::{PieceKind, ShellPiece, ShellPieces, leading_signs, without_comment};
+pub(crate) use pieces::leading_signs;
+pub use pieces::{PieceKind, ShellPiece, ShellPieces, without_comment};
 pub use wrappers::{
     UnwrappedCommand, Wrapper, WrapperEnvironment, WrapperTarget, without_wrappers,
 };

@@ -51,7 +51,7 @@ impl<'t> ShellPieces<'t> {
     }
 
     /// Skips a comment, up to the next line break.
-    pub fn skip_comment(&mut self) {
+    pub(crate) fn skip_comment(&mut self) {
         self.at = self.text[self.at..].find('\n').map_or(self.text.len(), |it| self.at + it);
     }
 
@@ -134,7 +134,7 @@ fn name_length(text: &str) -> usize {
 }
 
 /// Returns the offsets in bytes at which an unquoted `sign` starts a line or follows a space.
-pub fn leading_signs(line: &str, sign: char) -> impl Iterator<Item = usize> {
+pub(crate) fn leading_signs(line: &str, sign: char) -> impl Iterator<Item = usize> {
     // Most lines lack the sign, and need not be split.
     let searched = if line.contains(sign) { line } else { "" };
 

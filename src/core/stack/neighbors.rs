@@ -95,7 +95,7 @@ impl NeighborStack {
     /// Returns the stack with only the names of its services. This is all that is certain about
     /// another copy of a stack: its ports and labels usually come from variables.
     #[must_use]
-    pub fn names_only(&self) -> Self {
+    pub(crate) fn names_only(&self) -> Self {
         let services = self.services.iter().map(|it| NeighborService {
             service: Named { name: it.service.name.clone(), value: Service::default() },
             names: it.names.clone(),

@@ -43,7 +43,7 @@ impl Placeholders {
     }
 
     /// Whether all of a text is one unknown value.
-    pub fn is_single_placeholder(&self, text: &str) -> bool {
+    pub(crate) fn is_single_placeholder(&self, text: &str) -> bool {
         self.ranges(text).next() == Some(0..text.len())
     }
 
@@ -124,7 +124,7 @@ impl Placeholders {
     }
 
     /// Returns a text in which each unknown part has another value than before: `site_${new TAG}`.
-    pub fn renewed(&self, text: &str) -> String {
+    pub(crate) fn renewed(&self, text: &str) -> String {
         let mut renewed = text.to_owned();
         for range in self.ranges(text).collect::<Vec<_>>().into_iter().rev() {
             renewed.insert_str(range.start + "${".len(), RENEWED);

@@ -126,7 +126,12 @@ impl StackProblem {
     }
 
     /// Like [`refused`](Self::refused), with the field name that Docker's message includes.
-    pub fn refused_at(mut self, release: Release, step: RefusingStep, field: String) -> Self {
+    pub(crate) fn refused_at(
+        mut self,
+        release: Release,
+        step: RefusingStep,
+        field: String,
+    ) -> Self {
         let text = String::new();
         self.refusal = Some(StackRefusal { step, release, field, text, weight: 0 });
         self.with_updated_text()

@@ -83,7 +83,11 @@ pub fn parse(source: SourceId, text: &str, marks: &[String]) -> Document {
 }
 
 /// Like [`parse`], with the marks and the Docker client of a deploy.
-pub fn parse_for_deploy(source: SourceId, text: &str, environment: &Environment) -> Document {
+pub(crate) fn parse_for_deploy(
+    source: SourceId,
+    text: &str,
+    environment: &Environment,
+) -> Document {
     let marks = &environment.unknown().substitution_markers;
     let repeated_keys = if environment.client().accepts_repeated_keys() {
         RepeatedKeys::LastWins

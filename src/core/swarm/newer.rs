@@ -83,7 +83,7 @@ pub fn used(spec: &ServiceSpec) -> Vec<&'static Newer> {
 
 /// Removes the fields that API version `api` does not support, and returns those that were set.
 /// Removes nothing if the version is unknown.
-pub fn pass_over(spec: &mut ServiceSpec, api: Option<Api>) -> Vec<&'static Newer> {
+pub(crate) fn pass_over(spec: &mut ServiceSpec, api: Option<Api>) -> Vec<&'static Newer> {
     let Some(api) = api else { return Vec::new() };
     FIELDS.iter().filter(|it| api < it.api && (it.take)(spec)).collect()
 }

@@ -105,7 +105,7 @@ pub fn is_root(target: &str) -> bool {
 
 /// Whether the service's CPU limit exceeds `nano_cpus`, so that a node of that size rejects its
 /// tasks.
-pub fn has_too_few_cpus(nano_cpus: i64, spec: &ServiceSpec) -> bool {
+pub(crate) fn has_too_few_cpus(nano_cpus: i64, spec: &ServiceSpec) -> bool {
     let limits = spec.task_template.resources.as_ref().and_then(|it| it.limits.as_ref());
     limits.is_some_and(|it| it.nano_cpus > nano_cpus)
 }

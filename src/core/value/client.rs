@@ -70,7 +70,7 @@ impl DockerClient {
     }
 
     /// Whether a value can be a date without quotes, such as `2024-03-01`.
-    pub fn accepts_dates(self) -> bool {
+    pub(crate) fn accepts_dates(self) -> bool {
         self.accepts_dates
     }
 

@@ -29,7 +29,7 @@ impl ServiceMode {
     }
 
     /// Parses the value in a stack file, where an empty mode means `replicated`.
-    pub fn in_stack_file(text: &str) -> Option<Self> {
+    pub(crate) fn in_stack_file(text: &str) -> Option<Self> {
         if text.is_empty() { Some(Self::Replicated) } else { Self::parse(text) }
     }
 
@@ -100,7 +100,7 @@ impl MountType {
     }
 
     /// Parses the value in a stack file, where an empty type means `volume`.
-    pub fn in_stack_file(text: &str) -> Option<Self> {
+    pub(crate) fn in_stack_file(text: &str) -> Option<Self> {
         if text.is_empty() { Some(Self::Volume) } else { Self::parse(text) }
     }
 

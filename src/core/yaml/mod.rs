@@ -169,7 +169,7 @@ impl Error {
 impl Document {
     /// Returns Docker's complete error for the duplicate keys, assuming that there is no other
     /// error.
-    pub fn duplicates_sentence(&self) -> Option<&Sentence> {
+    pub(crate) fn duplicates_sentence(&self) -> Option<&Sentence> {
         self.duplicates_answer.as_ref().map(Sentence::of)
     }
 }

@@ -155,7 +155,7 @@ fn port_of_server(service: &Service, option: &str) -> Option<u32> {
 
 /// Whether the program may get an option that is not in sight: from a variable, or from a script that was not
 /// read. In `--port=${PORT}`, only the value is unknown.
-pub fn has_unknown_option(service: &Service) -> bool {
+pub(crate) fn has_unknown_option(service: &Service) -> bool {
     let may_be_option =
         |start: &str| start.is_empty() || (start.starts_with('-') && !start.contains('='));
     let line = commands(service);

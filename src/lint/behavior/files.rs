@@ -7,7 +7,7 @@ use swarm_plan_core::stack::field::has_unknown;
 use swarm_plan_core::stack::{Service, Stack};
 use swarm_plan_core::value::path;
 
-pub use crate::behavior::calls::config::mounts::{config_path, secret_path};
+pub(crate) use crate::behavior::calls::config::mounts::{config_path, secret_path};
 use crate::behavior::message_format::edit_distance_within;
 use crate::behavior::mounts::could_mount;
 

@@ -13,7 +13,7 @@ use crate::behavior::running_commit::ServiceHistories;
 pub const IMAGE_PATH: &str = "TaskTemplate.ContainerSpec.Image";
 
 /// The API path of a service's number of replicas.
-pub const REPLICAS_PATH: &str = "Mode.Replicated.Replicas";
+pub(crate) const REPLICAS_PATH: &str = "Mode.Replicated.Replicas";
 
 /// Returns the fields of a service in which a deploy overwrites a manual change, as from `docker service update`.
 pub fn overwritten<'a>(

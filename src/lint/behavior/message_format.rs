@@ -53,7 +53,7 @@ pub fn edit_distance_within(one: &str, other: &str, limit: usize) -> Option<usiz
 
 /// Whether an unknown `word` is one wrong letter away from a `known` name, as `max_size` is from `max-size`. A later
 /// release of a program would not add such a name.
-pub fn is_slip_of_any<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> bool {
+pub(crate) fn is_slip_of_any<'a>(word: &str, known: impl IntoIterator<Item = &'a str>) -> bool {
     let plain = |it: &str| it.to_lowercase().replace('-', "_");
     let written = plain(word);
     known.into_iter().any(|it| {

@@ -1,8 +1,8 @@
 //! Queries about a service that several rules share.
 
 pub use crate::behavior::calls::command_line;
-pub use crate::behavior::calls::networks::{DEFAULT_NETWORK, attached_network_keys};
-pub use crate::behavior::execution::has_unknown_option;
+pub(crate) use crate::behavior::calls::networks::{DEFAULT_NETWORK, attached_network_keys};
+pub(crate) use crate::behavior::execution::has_unknown_option;
 
 use std::collections::BTreeMap;
 

@@ -72,18 +72,18 @@ pub use covered::COVERED;
 pub use former_ids::GONE;
 pub use former_ids::{current, is_gone};
 pub use list::BUILT_IN;
-pub use network::traefik_network_unshared::cut_off_from_traefik;
+pub(crate) use network::traefik_network_unshared::cut_off_from_traefik;
 pub use override_file::is_part;
 pub use placement::min_available_policy::unmatched_requirement;
 pub use placement::placing::nodes_matching_constraints;
-pub use placement::swarm_api_not_on_manager::needs_manager;
-pub use placement::unknown::disturbs_others;
+pub(crate) use placement::swarm_api_not_on_manager::needs_manager;
+pub(crate) use placement::unknown::disturbs_others;
 pub use references::deploy_input_missing::of_command as missing_stack_file;
 pub use refusals::causes::{is_typo, may_need_compose, needs_compose};
 pub use refusals::is_compose_key;
-pub use refusals::is_compose_only;
+pub(crate) use refusals::is_compose_only;
 pub use refusals::is_refusal;
-pub use refusals::misspelled_keys;
+pub(crate) use refusals::misspelled_keys;
 pub use rollout::change_effect_unknown::{
     is_doubt, is_unchecked_input, of_file as unknown_effect, of_unread_base as unread_base,
 };
@@ -94,8 +94,8 @@ pub use rollout::partial_release::offer_all as offer_partial_releases;
 pub use rollout::restarts::SEE_STEPS;
 pub(crate) use rollout::scale_overwritten::excuse_stopped_writers;
 pub use security::insecure_admin_interface::admin_ports;
-pub use shared::first_start::warn_about_kept_values;
-pub use shared::overwritten::is_overwritten_placeholder;
+pub(crate) use shared::first_start::warn_about_kept_values;
+pub(crate) use shared::overwritten::is_overwritten_placeholder;
 pub use storage::mounted_config_changed::{ConfigUptake, MountedFile};
 pub use topic::RuleTopic;
 
@@ -199,7 +199,7 @@ pub mod id {
 }
 
 /// The rules that need to know the commit of every service that a deploy changes.
-pub static ABOUT_RUNNING_COMMIT: [&Rule; 4] = [
+pub(crate) static ABOUT_RUNNING_COMMIT: [&Rule; 4] = [
     &rollout::image_overwritten::RULE,
     &rollout::manual_change_overwritten::RULE,
     &rollout::scale_overwritten::RULE,
@@ -207,7 +207,7 @@ pub static ABOUT_RUNNING_COMMIT: [&Rule; 4] = [
 ];
 
 /// The rules that compare a stack with the versions of Docker on its nodes, and need nothing else of a node.
-pub static ABOUT_ENGINES: [&Rule; 4] = [
+pub(crate) static ABOUT_ENGINES: [&Rule; 4] = [
     &compose::log_option_refused::RULE,
     &compose::logging_driver_unknown::RULE,
     &placement::engine_fault::RULE,

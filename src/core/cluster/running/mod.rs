@@ -123,7 +123,7 @@ impl RunningService {
     }
 
     /// Whether the version of each task is known.
-    pub fn knows_versions(&self) -> bool {
+    pub(crate) fn knows_versions(&self) -> bool {
         !self.is_half_updated() || self.tasks.as_ref().is_some_and(|it| it.has_templates)
     }
 

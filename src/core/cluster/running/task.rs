@@ -62,8 +62,7 @@ impl RunningTask {
     }
 
     /// Whether the tasks before it have crashed, and it has not outlived them.
-    #[doc(hidden)]
-    pub fn is_between_crashes(&self) -> bool {
+    pub(crate) fn is_between_crashes(&self) -> bool {
         self.error() == TaskError::BetweenCrashes
     }
 

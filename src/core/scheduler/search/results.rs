@@ -167,7 +167,7 @@ impl PlacementSearch {
     }
 
     /// Returns the pending tasks of the best trial, as `(service index, number of tasks)`.
-    pub fn best_pending(&self) -> &[(usize, usize)] {
+    pub(crate) fn best_pending(&self) -> &[(usize, usize)] {
         self.results.get(self.best).map_or(&[], |best| &best.pending)
     }
 
@@ -177,7 +177,7 @@ impl PlacementSearch {
     }
 
     /// Whether chance can leave more tasks pending than the best trial does.
-    pub fn has_worse_trial(&self) -> bool {
+    pub(crate) fn has_worse_trial(&self) -> bool {
         self.worse_results().next().is_some()
     }
 

@@ -10,7 +10,7 @@ pub(super) const TOP_LEVEL: &str = "top-level object must be a mapping";
 
 /// Returns the nodes that cannot be converted to JSON, in Docker's traversal order. Docker reports
 /// only the first.
-pub fn unprintable(root: &Node) -> Vec<(Span, StackProblemDetails)> {
+pub(crate) fn unprintable(root: &Node) -> Vec<(Span, StackProblemDetails)> {
     // Sorting is only needed for two or more problems, which is rare.
     let found = find_unconvertible(root, false);
     if found.len() < 2 { found } else { find_unconvertible(root, true) }

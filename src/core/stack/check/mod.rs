@@ -14,7 +14,7 @@ use crate::source::{Span, ValueLocation};
 use crate::stack::keys::{Names, Record, TOP, Type};
 use crate::yaml::Node;
 
-pub use json::unprintable;
+pub(crate) use json::unprintable;
 pub(crate) use structure::structure_faults;
 pub use structure::{slip_behind, structure_violations};
 
@@ -102,7 +102,7 @@ pub fn check(root: &Node, minor: u8, formats: &Formats) -> Vec<Violation> {
 
 /// Returns the index of the violation that Docker prints: the deepest, preferring type errors.
 /// Docker breaks remaining ties at random, and this returns the first.
-pub fn dockers_choice(violations: &[Violation]) -> Option<usize> {
+pub(crate) fn dockers_choice(violations: &[Violation]) -> Option<usize> {
     let weight = |it: &Violation| (it.depth, it.is_type);
     let best = violations.iter().map(weight).max()?;
     violations.iter().position(|it| weight(it) == best)

@@ -8,7 +8,7 @@ mod scalar;
 
 use std::fmt::Write;
 
-pub use order::natural;
+pub(crate) use order::natural;
 pub(crate) use scalar::reads_as_other;
 
 /// A value to be written as YAML.

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 /// Compares keys in the order in which go-yaml prints them. Runs of digits compare as numbers.
 /// Letters sort after other characters, except directly after a digit, where they sort first.
-pub fn natural(a: &str, b: &str) -> Ordering {
+pub(crate) fn natural(a: &str, b: &str) -> Ordering {
     parts(a).cmp(parts(b))
 }
 

@@ -69,13 +69,13 @@ pub(super) fn has_too_many(text: &str) -> bool {
 }
 
 /// Returns the host of the first URL or `host:port` in `text`.
-pub fn first_host(text: &str) -> Option<&str> {
+pub(crate) fn first_host(text: &str) -> Option<&str> {
     let mut all = addresses(text, ExpectedValue::Address).into_iter();
     all.find(|it| !it.is_guess || !it.scheme.is_empty()).map(|it| &text[it.host])
 }
 
 /// Returns the host in a value that is known to be one address, such as `db:5432`.
-pub fn only_host(text: &str) -> Option<&str> {
+pub(crate) fn only_host(text: &str) -> Option<&str> {
     addresses(text, ExpectedValue::Host).into_iter().next().map(|it| &text[it.host])
 }
 

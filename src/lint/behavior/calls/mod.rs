@@ -24,7 +24,7 @@ mod servers;
 mod settings;
 pub mod stale;
 
-pub use address::{first_host, only_host};
+pub(crate) use address::{first_host, only_host};
 pub use call::{
     AddressRole, Balancing, CallSource, CallTarget, DnsAnswer, HostResolution, NameKind,
     ServiceCall, ServiceId, TASKS,

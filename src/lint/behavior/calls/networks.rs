@@ -4,7 +4,7 @@ use swarm_plan_core::stack::field::FieldValue;
 use swarm_plan_core::stack::{Network, Service, Stack};
 
 /// The network of services that have no `networks` key.
-pub const DEFAULT_NETWORK: &str = "default";
+pub(crate) const DEFAULT_NETWORK: &str = "default";
 
 /// The name that a network of the stack has in the swarm.
 pub(crate) enum SwarmName<'a> {
@@ -17,7 +17,7 @@ pub(crate) enum SwarmName<'a> {
 }
 
 /// The keys of the networks that a service is on.
-pub fn attached_network_keys(service: &Service) -> Vec<&str> {
+pub(crate) fn attached_network_keys(service: &Service) -> Vec<&str> {
     service.network_keys().collect()
 }
 

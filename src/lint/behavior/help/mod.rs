@@ -3,7 +3,8 @@
 mod option;
 mod swarms;
 
-pub use option::{CostRole, HelpAlternative, with_clause};
+pub(crate) use option::with_clause;
+pub use option::{CostRole, HelpAlternative};
 
 use std::fmt;
 

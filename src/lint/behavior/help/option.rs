@@ -225,7 +225,7 @@ fn semicolons(text: &str) -> Vec<usize> {
 }
 
 /// Returns `advice`, followed by a `clause` that says what it costs.
-pub fn with_clause(advice: &str, clause: &str) -> String {
+pub(crate) fn with_clause(advice: &str, clause: &str) -> String {
     if advice.ends_with('?') {
         format!("{advice} ({clause})")
     } else {

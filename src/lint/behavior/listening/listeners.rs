@@ -240,7 +240,7 @@ impl Listeners {
 }
 
 /// Returns the port in the argument of nginx's `listen`. Both `80` and `[::]:80` end with it.
-pub fn listen_port(address: &str) -> Option<u32> {
+pub(crate) fn listen_port(address: &str) -> Option<u32> {
     parse_port(address.rsplit(':').next()?)
 }
 

@@ -16,12 +16,12 @@ use crate::behavior::services::{command_line, has_unknown_variable};
 const OF_PORTS: &[&str] = &["ADDR", "ARGS", "BIND", "FLAGS", "LISTEN", "OPT", "PORT"];
 
 /// Whether a text contains a number, and not only as a part of a longer one.
-pub fn has_number(text: &str, number: u32) -> bool {
+pub(crate) fn has_number(text: &str, number: u32) -> bool {
     text.split(|it: char| !it.is_ascii_digit()).any(|it| it.parse() == Ok(number))
 }
 
 /// Whether the command or a variable may tell the program to listen on a port.
-pub fn may_name_port(service: &Service, port: u32) -> bool {
+pub(crate) fn may_name_port(service: &Service, port: u32) -> bool {
     may_name_port_in(service, port, |_| true)
 }
 
@@ -42,7 +42,7 @@ fn may_name_port_in(service: &Service, port: u32, counts: impl Fn(&str) -> bool)
 
 /// Whether a service that runs a well-known `program` certainly doesn't listen on `port`: it isn't one of the program's
 /// own ports, and nothing in the service could open it.
-pub fn lacks_port(service: &Service, program: &Program, port: u32) -> bool {
+pub(crate) fn lacks_port(service: &Service, program: &Program, port: u32) -> bool {
     // A custom entrypoint, or a mounted file that the program reads, could set any port. `other_ports` says where the
     // program takes its settings from, and is `None` if our list of its ports may be incomplete.
     let has_all_settings = match program.other_ports {
@@ -73,7 +73,7 @@ pub fn lacks_port(service: &Service, program: &Program, port: u32) -> bool {
 
 /// Returns whether the port appears in the service's settings. If so, the program might be
 /// configured to listen on it.
-pub fn mentions_port(service: &Service, port: u32) -> bool {
+pub(crate) fn mentions_port(service: &Service, port: u32) -> bool {
     let values = service.environment.iter().filter_map(|it| it.value.as_ref());
     let test = service.healthcheck.iter().flat_map(|it| &it.test);
     let mut texts = values.chain(command_line(service)).chain(test).chain(&service.expose);

@@ -12,11 +12,15 @@ mod settings_files;
 mod stock;
 mod uses;
 
-pub use listeners::{Listener, ListenerSource, listen_port, may_set_port};
-pub use mentions::{has_files, has_number, lacks_port, may_name_port, mentions_port};
+pub(crate) use listeners::listen_port;
+pub use listeners::{Listener, ListenerSource, may_set_port};
+pub use mentions::has_files;
+pub(crate) use mentions::{has_number, lacks_port, may_name_port, mentions_port};
 pub use mismatch::{MovedSide, PortChange, PortMismatch};
-pub use stock::{StockServer, ignored_port_variable};
-pub use uses::{PortUse, UseKind, declared_ports, published_targets, routed_ports};
+pub use stock::StockServer;
+pub(crate) use stock::ignored_port_variable;
+pub use uses::{PortUse, UseKind};
+pub(crate) use uses::{declared_ports, published_targets, routed_ports};
 
 use swarm_plan_core::source::Named;
 use swarm_plan_core::stack::{Service, Stack};

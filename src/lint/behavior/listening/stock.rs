@@ -84,7 +84,7 @@ pub(super) fn may_open_unnamed(service: &Service, program: &Program, port: u32) 
 }
 
 /// Returns a variable that is meant to open `port`, but that the program does not read.
-pub fn ignored_port_variable<'a>(
+pub(crate) fn ignored_port_variable<'a>(
     service: &'a Service,
     program: &Program,
     port: u32,

@@ -84,7 +84,7 @@ pub(super) fn of_service(service: &Service, exceeded_limits: &ExceededLimits) ->
 }
 
 /// Returns the TCP ports to which the swarm's Traefik sends the requests for a service.
-pub fn routed_ports(service: &Named<Service>, stack: &Stack) -> Vec<PortUse> {
+pub(crate) fn routed_ports(service: &Named<Service>, stack: &Stack) -> Vec<PortUse> {
     labels_of(service, stack).map_or_default(|it| in_labels(it, service))
 }
 
@@ -176,12 +176,12 @@ fn port_of_own_address(word: &str) -> Option<u32> {
 }
 
 /// Returns the ports of the container under `ports`, for any protocol.
-pub fn published_targets(service: &Service) -> impl Iterator<Item = &Spanned<u32>> {
+pub(crate) fn published_targets(service: &Service) -> impl Iterator<Item = &Spanned<u32>> {
     service.ports.iter().filter_map(|it| it.target.as_ref())
 }
 
 /// Returns the ports in the `EXPOSE` of the image, or else the known targets under `ports`.
-pub fn declared_ports(service: &Named<Service>, stack: &Stack) -> Vec<u32> {
+pub(crate) fn declared_ports(service: &Named<Service>, stack: &Stack) -> Vec<u32> {
     let mut ports = Vec::new();
     if let Some(config) = stack.images.config(service) {
         ports.extend(config.tcp_ports());

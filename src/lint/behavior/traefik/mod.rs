@@ -58,8 +58,6 @@ pub use flags::arguments;
 pub use form::OptionsSyntax;
 pub use labels::{TraefikLabels, TraefikObject, TraefikProtocol, TraefikSection, is_label};
 pub use proxy::{TraefikProxy, is_traefik};
-pub use tables::{
-    effective_startup_options, files, labels_of, proxy_of, read, read_running,
-    traefik_routing_table, unread_parts,
-};
+pub(crate) use tables::{effective_startup_options, labels_of};
+pub use tables::{files, proxy_of, read, read_running, traefik_routing_table, unread_parts};
 pub use view::{ProxyView, TraefikDefinition};

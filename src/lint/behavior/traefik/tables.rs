@@ -146,7 +146,10 @@ pub(crate) fn faults(stack: &Stack) -> &[TraefikFault] {
 }
 
 /// Returns the Traefik labels of a service of the stack, unless it has none or turns them off.
-pub fn labels_of<'s>(service: &Named<Service>, stack: &'s Stack) -> Option<&'s TraefikLabels> {
+pub(crate) fn labels_of<'s>(
+    service: &Named<Service>,
+    stack: &'s Stack,
+) -> Option<&'s TraefikLabels> {
     let entry = traefik_routing_table(stack).views.first()?.entry(&service.name)?;
     let is_on = entry.selection != ProviderSelection::Off && !entry.labels.may_be_off();
     Some(&*entry.labels).filter(|it| is_on && !it.is_empty())
@@ -154,7 +157,10 @@ pub fn labels_of<'s>(service: &Named<Service>, stack: &'s Stack) -> Option<&'s T
 
 /// Returns the options of a service as `name=value` in lowercase, each with the text that sets it. For Traefik 2 and
 /// 3 these are the options that count, wherever they are written. For other programs they are the flags.
-pub fn effective_startup_options(service: &Named<Service>, stack: &Stack) -> Vec<(String, Text)> {
+pub(crate) fn effective_startup_options(
+    service: &Named<Service>,
+    stack: &Stack,
+) -> Vec<(String, Text)> {
     let Some(proxy) = proxy_of(service, stack)
         .filter(|it| !it.options.children.is_empty() || !it.files.is_empty())
     else {

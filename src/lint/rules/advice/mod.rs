@@ -19,7 +19,8 @@ mod workload;
 
 pub use loss::ActionCost;
 pub(crate) use next_name::{ContentHashes, next_name};
-pub use nodes::{Drain, NodeChange, label_command, misspelled_label};
+pub use nodes::{Drain, NodeChange};
+pub(crate) use nodes::{label_command, misspelled_label};
 pub use remedies::{RemedyWriter, known_as};
 pub use rename::{ObjectNames, ObjectRename, new_name};
 pub use workload::Workload;
@@ -309,7 +310,7 @@ pub(crate) fn mount_volume_at(path: &str) -> Help {
 }
 
 /// What remains of a leak if the secret only leaves the repository.
-pub const STILL_INSPECTABLE: &str = "`docker service inspect` will still show the value";
+pub(crate) const STILL_INSPECTABLE: &str = "`docker service inspect` will still show the value";
 
 /// Returns the help that keeps env files with passwords out of Git. `files` stands for `count` of them.
 pub(crate) fn untrack_env_files(files: &str, count: usize) -> Help {
@@ -451,7 +452,7 @@ fn port_users(port: &Port, context: &RuleContext) -> BTreeSet<PortUser> {
 }
 
 /// The way to protect a port that stays published.
-pub const USE_FIREWALL: &str = "use the firewall chain `DOCKER-USER` to limit access";
+pub(crate) const USE_FIREWALL: &str = "use the firewall chain `DOCKER-USER` to limit access";
 
 /// Returns the help for an exposed port that cannot be closed, because the Docker daemon connects to it. The daemon is
 /// on no overlay network, so it has no other address to change to.

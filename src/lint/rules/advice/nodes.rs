@@ -150,7 +150,10 @@ impl Workload {
 }
 
 /// Starts the command that gives labels to a node. The name of the node comes next.
-pub fn label_command(swarm: &SwarmSelection, labels: &[(String, String)]) -> SuggestedCommand {
+pub(crate) fn label_command(
+    swarm: &SwarmSelection,
+    labels: &[(String, String)],
+) -> SuggestedCommand {
     labels.iter().fold(SuggestedCommand::docker(swarm, "node update"), |it, (name, value)| {
         it.option("--label-add", &format!("{name}={value}"))
     })
@@ -160,7 +163,7 @@ pub fn label_command(swarm: &SwarmSelection, labels: &[(String, String)]) -> Sug
 /// Returns `None` if a node already has that label, or if none is similar.
 ///
 /// Either part can be the typo. If the nodes have `disk=ssd`, then `disk == sssd` gives `("disk", "ssd")`.
-pub fn misspelled_label<'a>(
+pub(crate) fn misspelled_label<'a>(
     name: &'a str,
     value: &'a str,
     cluster: &'a Cluster,

@@ -98,7 +98,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 }
 
 /// Returns the keys of the services to which Traefik certainly has no network path.
-pub fn cut_off_from_traefik(stack: &Stack) -> impl Iterator<Item = &str> {
+pub(crate) fn cut_off_from_traefik(stack: &Stack) -> impl Iterator<Item = &str> {
     let certain = faults(stack).into_iter().filter(|(_, fault)| fault.is_certain);
     certain.map(|(service, _)| service.name.value.as_str())
 }

@@ -62,7 +62,7 @@ pub(crate) const RULE: Rule = Rule {
 const MANAGER_ENDPOINTS: &[&str] = &["NODES", "SERVICES", "SWARM", "TASKS"];
 
 /// Returns whether a service asks the Docker socket of its node for something that only a manager knows.
-pub fn needs_manager(service: &Named<Service>) -> bool {
+pub(crate) fn needs_manager(service: &Named<Service>) -> bool {
     let Some(name) = resolved_image_text(service).map(|it| image_repository_name(&it.value)) else {
         return false;
     };

@@ -42,7 +42,7 @@ fn has_unknown_size(service: &Service) -> bool {
 }
 
 /// Whether an unknown value of a service decides how much room it leaves for other services.
-pub fn disturbs_others(service: &Service) -> bool {
+pub(crate) fn disturbs_others(service: &Service) -> bool {
     let reserves = service.deploy.iter().any(|it| it.resources.reservations.is_some());
     // The simulation tries every value of `node.hostname == ${NODE}`.
     let mut unknown_constraints = service.constraints().iter().filter(|it| it.place.is_unset());

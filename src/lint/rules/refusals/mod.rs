@@ -66,7 +66,7 @@ pub fn is_refusal(rule: &str, severity: Severity) -> bool {
 }
 
 /// Whether Docker refuses a key that Compose understands.
-pub fn is_compose_only(problem: &StackProblem) -> bool {
+pub(crate) fn is_compose_only(problem: &StackProblem) -> bool {
     let StackProblemDetails::Shape(violation) = &problem.fact else { return false };
     matches!(&violation.kind, ViolationKind::UnknownKey { key, needs: None, .. }
         if specification::advice(&violation.path, key).is_some())
@@ -74,7 +74,7 @@ pub fn is_compose_only(problem: &StackProblem) -> bool {
 
 /// Returns the keys that are unknown, but resemble a key of their mapping or are keys of Compose. They are then where
 /// the user meant them to be.
-pub fn misspelled_keys(stack: &Stack) -> FxHashSet<Span> {
+pub(crate) fn misspelled_keys(stack: &Stack) -> FxHashSet<Span> {
     let misspelled = stack.problems.iter().filter(|problem| {
         let StackProblemDetails::Shape(violation) = &problem.fact else { return false };
         let ViolationKind::UnknownKey { key, record, .. } = &violation.kind else { return false };

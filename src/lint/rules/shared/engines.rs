@@ -14,7 +14,7 @@ use crate::rules::framework::assumption::Assumption;
 pub const NEWEST: Version = Version(29, 10, 2);
 
 /// The first release that registers a new alias of a service while one of its old tasks still runs.
-pub const UPDATES_ALIASES_SINCE: Version = Version(29, 5, 0);
+pub(crate) const UPDATES_ALIASES_SINCE: Version = Version(29, 5, 0);
 
 /// Returns the version of Docker on the nodes of a stack if it is newer than the tables. Patches add no names.
 pub fn beyond_tables(stack: &Stack) -> Option<Version> {

@@ -44,7 +44,7 @@ struct KeptVariable<'a> {
 
 /// Adds a warning to the help and the fix of each finding that would change a variable which a program reads only at
 /// its first start, such as `POSTGRES_USER`. An existing volume keeps the old value.
-pub fn warn_about_kept_values(findings: &mut [Finding<Stated>], stack: &Stack) {
+pub(crate) fn warn_about_kept_values(findings: &mut [Finding<Stated>], stack: &Stack) {
     // The variables are collected only once a finding needs them.
     let mut kept = None;
     for finding in findings.iter_mut().filter(|it| it.has_help() && may_change_value(it)) {

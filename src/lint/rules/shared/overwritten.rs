@@ -18,7 +18,7 @@ const MARKERS: &[&str] =
 
 /// Whether an apparent password in a variable is only a placeholder that each service overwrites when it starts, as
 /// with `PASSWORD: changeme` and a command that runs `export PASSWORD=$$(cat /run/secrets/db)`.
-pub fn is_overwritten_placeholder(
+pub(crate) fn is_overwritten_placeholder(
     exposure: &Exposure,
     stack: &Stack,
     sources: &Sources,

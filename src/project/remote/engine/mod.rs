@@ -25,7 +25,7 @@ mod transport;
 pub use client_options::ClientOptions;
 pub use distribution::{ImageResolution, ImageResolver};
 pub use error::Error;
-pub use session::percent_encoded;
+pub(crate) use session::percent_encoded;
 pub use session::{List, Session};
 pub use target::may_hide_objects;
 pub use target::{DockerClientEnv, Target};

@@ -35,17 +35,17 @@ mod resolving;
 mod script;
 mod shell;
 
-pub use assembling::default_name::default_stack_name;
+pub(crate) use assembling::default_name::default_stack_name;
 pub use assembling::deployed_names::DeployedNames;
 pub use assembling::earlier_revision::name_of;
+pub(crate) use assembling::inventory::without_assumed_mark;
 pub use assembling::inventory::{
     Inventories, SkippedInventory, has_assumed_nodes, is_named_inventory, mark_as_assumed,
-    without_assumed_mark,
 };
 pub use assembling::skipped_files::SkippedFile;
 pub use base::deploy_facts::{CommandExports, DeployEvidence, DeployFacts, DeployId, Qualifier};
 pub use base::name_words::EnvironmentKinds;
-pub use base::path::is_template;
+pub(crate) use base::path::is_template;
 pub use base::purpose::{is_retired, is_spare, mentions_swarm};
 pub use base::route::{DeployRoute, DeploySite};
 pub use base::stack_definition::{
@@ -55,25 +55,29 @@ pub use base::tree::Tree;
 pub use choosing::override_bases::{Completeness, UNKNOWN_BASE, with_base};
 pub use choosing::stack_declarations::StackDeclarations;
 pub use completing::overview::RepositoryOverview;
-pub use env_templates::env_files_in;
-pub use interpreting::replaced_marks::{looks_like_mark, suspected_marks};
+pub(crate) use env_templates::env_files_in;
+pub use interpreting::replaced_marks::looks_like_mark;
+pub(crate) use interpreting::replaced_marks::suspected_marks;
 pub use label::{DeployEnvironment, Destination, is_in_label, label};
 pub(crate) use local_env_files::FollowedDeploy;
-pub use neighbors::{Home, NeighborCandidate, ingress_ports, related_stacks};
+pub use neighbors::{Home, NeighborCandidate};
+pub(crate) use neighbors::{ingress_ports, related_stacks};
 pub use project::Project;
 pub use project::root_of;
-pub use reading::file_matching::{is_specific, path_matcher};
-pub use reading::marks::template_marks;
+pub(crate) use reading::file_matching::{is_specific, path_matcher};
+pub(crate) use reading::marks::template_marks;
 pub(crate) use reading::marks::used as used_variables;
 pub use reading::script_text::{RELEASE_SCRIPT_START, mentions_deploy};
 pub use reading::settings::{
     Failure, NAME, ProjectSettings, SettingsCache, SettingsFile, Unreadable, is_repository,
 };
-pub use reading::stack_file::{has_merge_tags, is_stack_template, resembles_stack};
+pub(crate) use reading::stack_file::is_stack_template;
+pub use reading::stack_file::{has_merge_tags, resembles_stack};
 pub use resolving::deploy_gap::DeployGap;
 pub use resolving::missing_files::AbsentFile;
 pub use script::make::MakeRule;
-pub use script::{mentions_rollout, recipes};
+pub use script::mentions_rollout;
+pub(crate) use script::recipes;
 pub use shell::release_command::DIFF_OPTIONS_WITH_VALUE;
 
 use std::cell::LazyCell;

@@ -92,7 +92,7 @@ pub(super) fn retain_ignored(directory: &Path, paths: &mut Vec<String>) {
 /// Removes the files that the work tree's `.ignore` files hide. The paths are relative to `directory`, and need not exist.
 ///
 /// Both sides of a comparison use the same lists. Otherwise, a hidden deploy script would look deleted.
-pub fn remove_hidden(directory: &Path, paths: &mut Vec<String>) {
+pub(crate) fn remove_hidden(directory: &Path, paths: &mut Vec<String>) {
     let top = absolute(directory).map_or_default(|it| normalize_path(&it));
     let has_list = top.ancestors().any(|it| it.join(".ignore").exists())
         || paths.iter().any(|it| it.ends_with("/.ignore"));

@@ -52,10 +52,11 @@ pub use git::{
 };
 pub use head::Head;
 pub(crate) use ignores::has_ignore_rule_for;
-pub use ignores::remove_hidden;
+pub(crate) use ignores::remove_hidden;
 pub use metadata_cache::Remembered;
 pub use overlay::DirectoryOverlay;
-pub use path::{absolute, below, is_tidy};
+pub(crate) use path::is_tidy;
+pub use path::{absolute, below};
 pub use recorded::{AccessRecord, FileAccess, RecordingFiles};
 pub use swarm_plan_core::source::normalize_path;
 

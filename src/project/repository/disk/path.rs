@@ -28,7 +28,7 @@ pub fn below<'a>(path: &'a Path, folder: &Path) -> Option<&'a Path> {
 
 /// Returns true only for absolute Unix paths without `.`, `..`, `//` or a trailing `/`. Can return
 /// false for such a path too.
-pub fn is_tidy(path: &Path) -> bool {
+pub(crate) fn is_tidy(path: &Path) -> bool {
     let text = path.as_os_str().as_encoded_bytes();
     let [b'/', rest @ ..] = text else { return false };
     // The fold has no early exit, so the compiler can vectorize it.

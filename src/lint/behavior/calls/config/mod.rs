@@ -15,7 +15,7 @@ pub(crate) mod traefik;
 mod words;
 
 pub use files::{mounted, read_bytes, texts};
-pub use prometheus::record_types;
+pub(crate) use prometheus::record_types;
 pub use words::{ProxyConfigFile, config_files};
 
 use swarm_plan_core::image::image_repository_name;

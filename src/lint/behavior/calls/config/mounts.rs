@@ -88,7 +88,7 @@ impl<'a> ContainerMounts<'a> {
 }
 
 /// The path of a secret in the container.
-pub fn secret_path(reference: &FileReference) -> String {
+pub(crate) fn secret_path(reference: &FileReference) -> String {
     match target(reference) {
         it if it.starts_with('/') => it.to_owned(),
         it => format!("{SECRETS}{it}"),
@@ -96,7 +96,7 @@ pub fn secret_path(reference: &FileReference) -> String {
 }
 
 /// The path of a config in the container.
-pub fn config_path(reference: &FileReference) -> String {
+pub(crate) fn config_path(reference: &FileReference) -> String {
     match target(reference) {
         it if it.starts_with('/') => it.to_owned(),
         it => format!("/{it}"),

@@ -92,7 +92,7 @@ fn targets(job: &Node) -> impl Iterator<Item = (&'static str, &Node)> {
 }
 
 /// Returns the byte range and the `type` of each item under `dns_sd_configs` in a file of Prometheus.
-pub fn record_types(content: &str) -> Vec<(std::ops::Range<usize>, Option<String>)> {
+pub(crate) fn record_types(content: &str) -> Vec<(std::ops::Range<usize>, Option<String>)> {
     let root = yaml::parse(SourceId::default(), content).root;
     let managers = root.get("alerting").into_iter().flat_map(|it| items(it, "alertmanagers"));
     let jobs = items(&root, "scrape_configs").iter().chain(managers);

@@ -12,7 +12,7 @@ use crate::deploy_tools::compose::template;
 use crate::deploy_tools::tree;
 
 /// The advice for the top-level `jobs` of Compose.
-pub const JOBS_AS_SERVICES: &str =
+pub(crate) const JOBS_AS_SERVICES: &str =
     "move each job to `services`, with `mode: replicated-job` under `deploy`";
 
 const DO_WITHOUT: &str = "do without it, or keep this service outside the swarm";

@@ -30,8 +30,8 @@ mod verify;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-pub use keys::JOBS_AS_SERVICES;
-pub use services::{CPU_PERIOD, MOVED_KEYS};
+pub(crate) use keys::JOBS_AS_SERVICES;
+pub(crate) use services::{CPU_PERIOD, MOVED_KEYS};
 pub use verify::{DraftFinding, DraftFindingKind, DraftStackFile};
 
 use swarm_plan_core::source::{Files, SourceId, Sources, Span};

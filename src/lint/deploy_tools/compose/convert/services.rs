@@ -14,7 +14,7 @@ use crate::deploy_tools::compose::convert::{ConversionNoteKind, InvalidProject, 
 use crate::deploy_tools::tree;
 
 /// The keys of a service whose values mean the same at another path.
-pub const MOVED_KEYS: &[(&str, &[&str])] = &[
+pub(crate) const MOVED_KEYS: &[(&str, &[&str])] = &[
     ("mem_limit", &["deploy", "resources", "limits", "memory"]),
     ("cpus", &["deploy", "resources", "limits", "cpus"]),
     ("pids_limit", &["deploy", "resources", "limits", "pids"]),
@@ -23,7 +23,7 @@ pub const MOVED_KEYS: &[(&str, &[&str])] = &[
 ];
 
 /// The period of `cpu_quota` unless `cpu_period` is set, in microseconds.
-pub const CPU_PERIOD: f64 = 100_000.0;
+pub(crate) const CPU_PERIOD: f64 = 100_000.0;
 
 const PROFILE: ConversionTopic = (
     "Swarm has no profiles, so the services of inactive ones are left out",

@@ -20,7 +20,8 @@ mod password;
 mod stage;
 mod text;
 
-pub use crate::behavior::help::{CostRole, Help, HelpAlternative, with_clause};
+pub(crate) use crate::behavior::help::with_clause;
+pub use crate::behavior::help::{CostRole, Help, HelpAlternative};
 pub use cause::FindingCause;
 pub(crate) use fact::FindingFact;
 pub use fact::{DataDestination, FirstStartVariable, LeftData, PartialRelease};

@@ -13,7 +13,7 @@ use crate::repository::disk::stack_name;
 ///
 /// This is usually the name of the directory. A directory such as `stacks` or `swarm-stacks` holds
 /// one stack per file, so `stacks/monitoring.yml` is named `monitoring`.
-pub fn default_stack_name(directory: &Path, first_file: Option<&Path>) -> String {
+pub(crate) fn default_stack_name(directory: &Path, first_file: Option<&Path>) -> String {
     let directory_name = stack_name(directory);
     let is_collection =
         split_lowercase_words(&directory_name).last().is_some_and(|it| it == "stacks");

@@ -49,7 +49,7 @@ pub fn has_assumed_nodes(text: &str, cluster: &Cluster) -> bool {
 }
 
 /// Returns an inventory without the comments in which `init` says that its nodes are not real.
-pub fn without_assumed_mark(text: &str) -> String {
+pub(crate) fn without_assumed_mark(text: &str) -> String {
     let starts =
         [ASSUMED, "# This is the smallest swarm", "# swarm-plan treats every node in this file"];
     let is_mark = |line: &str| starts.iter().any(|it| line.starts_with(it));
@@ -131,7 +131,7 @@ impl Inventories {
     }
 
     /// Returns the inventory that is named after an `environment`, unless a `nodes.yml` is nearer to `folder`.
-    pub fn of_environment(
+    pub(crate) fn of_environment(
         &mut self,
         environment: &DeployEnvironment,
         folder: &Path,

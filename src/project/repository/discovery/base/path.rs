@@ -118,7 +118,7 @@ pub(crate) fn mentions_yaml(text: &str) -> bool {
 }
 
 /// Returns whether the name of a file says that it is a template.
-pub fn is_template(path: &str) -> bool {
+pub(crate) fn is_template(path: &str) -> bool {
     path.rsplit_once('.').is_some_and(|(_, ending)| TEMPLATES.contains(&ending))
         || [".tmpl.", ".tpl.", ".j2.", ".jinja.", ".jinja2."].iter().any(|it| path.contains(it))
 }

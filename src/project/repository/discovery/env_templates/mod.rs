@@ -106,7 +106,7 @@ fn files_of_services(world: &DiscoveryFiles, found: &DiscoveredStack) -> BTreeSe
 }
 
 /// Returns the paths under the `env_file` keys of a stack file, as they are written.
-pub fn env_files_in(text: &str) -> BTreeSet<String> {
+pub(crate) fn env_files_in(text: &str) -> BTreeSet<String> {
     if !text.contains("env_file") {
         return BTreeSet::new();
     }

@@ -152,7 +152,7 @@ pub(crate) fn is_meant_as_written(mark: &str, line: &str) -> bool {
 
 /// Returns the text in a stack file that looks like a placeholder (a *mark*), such as `__TAG__`, `(( name ))` or the
 /// `REGISTRY` of `image: REGISTRY/web:1`. This is a guess for files whose deploy is not known.
-pub fn suspected_marks(text: &str) -> BTreeSet<&str> {
+pub(crate) fn suspected_marks(text: &str) -> BTreeSet<&str> {
     let mut found = spelled_marks(text);
 
     for (key, value) in lines_with_operator_or_image(text).filter_map(|it| it.split_once(": ")) {

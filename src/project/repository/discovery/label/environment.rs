@@ -45,7 +45,7 @@ impl DeployEnvironment {
 
 impl Destination {
     /// Returns the manager at an `address` such as `ssh://deploy@example.org`, unless that is the local Docker Engine.
-    pub fn of_address(address: &str) -> Option<Self> {
+    pub(crate) fn of_address(address: &str) -> Option<Self> {
         let host = host_name(address);
         let is_local = host == "localhost" || host.ends_with("/run/docker.sock");
         (!is_local && address != SwarmSelection::SOME_HOST).then_some(Self::Host(host))
@@ -67,7 +67,7 @@ impl Destination {
     }
 
     /// Whether both are certain to be named differently. A context can stand for any host.
-    pub fn differs_from(&self, other: &Self) -> bool {
+    pub(crate) fn differs_from(&self, other: &Self) -> bool {
         std::mem::discriminant(self) == std::mem::discriminant(other) && self != other
     }
 }

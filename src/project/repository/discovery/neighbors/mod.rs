@@ -14,7 +14,7 @@
 
 mod variants;
 
-pub use variants::ingress_ports;
+pub(crate) use variants::ingress_ports;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -74,7 +74,7 @@ pub struct NeighborCandidate {
 
 /// How the stacks of a run relate to each other. All indexes are those of the members.
 #[derive(Debug, Default)]
-pub struct Relations {
+pub(crate) struct Relations {
     /// The neighbors of each chosen member.
     pub neighbors: Vec<Neighborhood>,
     /// The members that run on one swarm at the same time, in the order of their deploys. Empty if no grouping was asked for.
@@ -100,7 +100,7 @@ enum Bond<'a> {
 /// A *bond* is something that stacks have in common, such as an inventory or a deploy script. Unless the caller
 /// `needs_swarms`, only the stacks that have a bond with a chosen one are parsed. `load` is called once, with their
 /// indexes.
-pub fn related_stacks(
+pub(crate) fn related_stacks(
     members: Arc<[NeighborCandidate]>,
     chosen: usize,
     needs_swarms: bool,

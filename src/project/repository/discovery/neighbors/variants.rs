@@ -100,7 +100,7 @@ fn main_labels(stack: &NeighborStack, file: &Path) -> Option<String> {
 }
 
 /// Returns the known ports that a stack publishes on all nodes, each with its protocol.
-pub fn ingress_ports(stack: &NeighborStack) -> BTreeSet<(u32, &'static str)> {
+pub(crate) fn ingress_ports(stack: &NeighborStack) -> BTreeSet<(u32, &'static str)> {
     let ports = stack.services.iter().flat_map(|it| &it.service.ports);
     let ports = ports.filter(|it| text(it.mode.as_ref()) != "host");
     let numbers =

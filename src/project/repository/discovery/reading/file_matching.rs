@@ -695,7 +695,7 @@ pub(crate) fn is_match(wanted: &str, path: &str) -> bool {
 
 /// Returns a test of whether a path matches `wanted`, which can have globs and unknown parts, as `stacks/$NAME/*.yml`
 /// does. Unlike [`is_match`], it prepares `wanted` only once for many paths.
-pub fn path_matcher(wanted: &str) -> impl Fn(&str) -> bool {
+pub(crate) fn path_matcher(wanted: &str) -> impl Fn(&str) -> bool {
     let is_literal = placeholder::is_known(wanted) && !has_glob(wanted);
     let literal_ends = LazyCell::new(move || ends(wanted));
     let compiled = LazyCell::new(move || compile(wanted));
@@ -721,7 +721,7 @@ pub(crate) fn has_glob(text: &str) -> bool {
 
 /// Returns whether a path is specific enough to search for. It must have a letter outside its
 /// extension, or use a variable twice, as in `$stack/$stack.yml`.
-pub fn is_specific(path: &str) -> bool {
+pub(crate) fn is_specific(path: &str) -> bool {
     let mut names = FxHashSet::default();
     placeholder::parts(path).iter().any(|part| match part {
         StringPart::Known(text) => {

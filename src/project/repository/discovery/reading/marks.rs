@@ -36,7 +36,7 @@ pub(crate) fn marks(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns the expressions in double braces of a file that is known to be a template.
-pub fn template_marks(text: &str) -> Vec<String> {
+pub(crate) fn template_marks(text: &str) -> Vec<String> {
     let found: BTreeSet<&str> = marks(text).filter(|it| it.starts_with("{{")).collect();
     found.into_iter().take(MAX_MARKS).map(str::to_owned).collect()
 }

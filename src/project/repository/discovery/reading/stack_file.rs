@@ -461,6 +461,6 @@ pub(crate) fn may_be_template(file: &str) -> bool {
 }
 
 /// Whether a file that is neither YAML nor a script is the template of a stack.
-pub fn is_stack_template(file: &str, text: &str) -> bool {
+pub(crate) fn is_stack_template(file: &str, text: &str) -> bool {
     text.lines().any(|it| it.starts_with("services:")) && has_containers(file, text)
 }

@@ -63,7 +63,7 @@ pub(super) fn mentions_removal(text: &str) -> bool {
 }
 
 /// Returns the targets of a Makefile or a justfile, with their commands.
-pub fn recipes(kind: ScriptFormat, text: &str) -> Vec<make::MakeRule> {
+pub(crate) fn recipes(kind: ScriptFormat, text: &str) -> Vec<make::MakeRule> {
     if kind == ScriptFormat::Just { just::rules(text) } else { make::rules(text) }
 }
 
