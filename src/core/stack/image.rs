@@ -6,8 +6,10 @@ use crate::stack::placeholder;
 use crate::stack::problem::{RefusingStep, StackProblem};
 use crate::value::image::{self, Image, Reason};
 
-/// Parses the images, and reports those that Docker refuses.
+/// Parses the `image` of each service, and stores the result as its `reference`. Reports a missing, empty or invalid
+/// image, for which Docker refuses the stack.
 pub(super) fn read(stack: &mut Stack) {
+    // Take the services out, so that the rest of the stack can be borrowed while they are changed.
     let mut services = std::mem::take(&mut stack.services);
     for service in &mut services {
         let name = &service.name.value;

@@ -115,7 +115,10 @@ fn known(text: &Text) -> Option<&str> {
     (!text.place.is_unset()).then_some(text.value.as_str())
 }
 
-/// Returns `None` if the Dockerfile is unknown, remote, missing or too large.
+/// Reads the Dockerfile that a service's `build` names, to learn the settings of its image, such as a `HEALTHCHECK`.
+///
+/// Returns `None` if the context, the file name or the target depends on an unset variable, or if the Dockerfile is
+/// remote, missing or too large.
 fn read_dockerfile(build: &Build, input: &Input) -> Option<ImageConfig> {
     let context = build.context.as_ref().map_or(Some("."), known)?;
     let name = build.dockerfile.as_ref().map_or(Some("Dockerfile"), known)?;

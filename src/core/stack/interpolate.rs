@@ -239,7 +239,8 @@ impl<'a> Interpolation<'a> {
         }
     }
 
-    /// Substitutes the variables, with `${NAME}` for each unknown one. Also returns the names of those.
+    /// Substitutes the variables in `text`. One whose value only the deploy knows is *unknown*, and stays as `${NAME}`.
+    /// Also returns the names of the unknown variables.
     fn substitute(&self, text: &str) -> (Substitution, BTreeSet<String>) {
         let unknown = RefCell::new(BTreeSet::new());
         let lookup = |name: &str, lacking: &BTreeSet<String>| {
@@ -250,10 +251,11 @@ impl<'a> Interpolation<'a> {
             Some(format!("${{{name}}}"))
         };
 
-        // The first pass finds the variables without a value. If the deploy can set them, a second
-        // pass treats them as unknown.
+        // The first pass finds the variables without a value.
         let mut substitution =
             interpolation::substitute(text, &|name| lookup(name, &BTreeSet::new()));
+        // The deploy may set those too, for example from an env file that only the server has. A second pass then
+        // treats them as unknown, except where a default is the likeliest value, as in `${TAG:-latest}`.
         let can_set_others =
             self.environment.unknown().variables || self.environment.given().others;
         if can_set_others && substitution.uses.iter().any(|it| !it.set) {

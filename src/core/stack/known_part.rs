@@ -21,17 +21,22 @@ impl Stack {
             {
                 self.has_invalid_target(problem.span)
             }
-            // Docker converts a variable under `replicas`, but one under `init` or `pids` stays a string.
+            // Docker converts a variable under `replicas`, but `init: ${INIT}` stays a string, which is refused.
+            // That doesn't apply if a tool such as `envsubst` replaces the variable before Docker parses the file.
             StackProblemDetails::Shape(violation) => {
                 matches!(violation.kind, ViolationKind::WrongType { found: Type::Text, .. })
                     && self.is_interpolated_by_docker(problem.span)
             }
+            // Of the other problems, only an image that Docker misreads is known to remain.
             _ => self.is_garbled_image(problem),
         }
     }
 
-    /// Whether the problem is an image that a dash in an error message makes invalid, whatever the variables are. Docker
-    /// reads `web:${TAG:?use build-<number>}` as `web:<number>`.
+    /// Whether `problem` is an image that is invalid for any values of its variables, because Docker misreads the error
+    /// message of a required variable.
+    ///
+    /// Docker takes a dash in that message for the start of a default. It therefore reads
+    /// `web:${TAG:?use build-<number>}` as `web:<number>`.
     #[doc(hidden)]
     pub fn is_garbled_image(&self, problem: &StackProblem) -> bool {
         if !matches!(problem.fact, StackProblemDetails::ImageInvalid { .. }) {

@@ -201,7 +201,7 @@ fn merge_sections(sections: Vec<FileSections>, stack: &mut Stack) {
 /// Git ignores or that a script creates.
 fn find_files_elsewhere(stack: &mut Stack, disk: &dyn Files) {
     let elsewhere = &stack.unknown.files;
-    // By default, every file must exist here.
+    // Without any such files or directories on record, every file must exist here.
     if *elsewhere == Elsewhere::default() {
         return;
     }
@@ -213,6 +213,7 @@ fn find_files_elsewhere(stack: &mut Stack, disk: &dyn Files) {
         let is_elsewhere = || match disk.size(path) {
             // The settings can declare that an empty file is only filled in for the deploy.
             Ok(size) => size == 0 && elsewhere.given.iter().any(|it| path.starts_with(it)),
+            // A file that is missing or forbidden here may be one that only the deploy has.
             Err(error) => elsewhere.explains(&error, path, disk),
         };
         if !file.is_empty() && is_elsewhere() {
@@ -311,7 +312,9 @@ fn sources_of<'a>(file: &'a File, input: &Input<'a>) -> &'a [SourceId] {
     if is_alone { std::slice::from_ref(&file.source) } else { input.files }
 }
 
-/// Returns the tree of the file with index `at`, with its variables substituted.
+/// Returns the tree of a `file` with its variables substituted. `at` is its position among the stack's files.
+///
+/// Records in `stack` each use of a variable, Docker's errors, and the values that only the deploy knows.
 fn interpolate(
     file: &File,
     at: usize,
@@ -319,7 +322,9 @@ fn interpolate(
     input: &Input,
     stack: &mut Stack,
 ) -> Node {
+    // If the deploy joins files with `cat`, a value can come from an anchor in another one.
     let texts = sources_of(file, input);
+    // A mark is text that a script replaces before the deploy, such as `__TAG__`.
     let mut marks = Vec::new();
     for &source in texts {
         let text = &sources.get(source).text;
@@ -332,6 +337,7 @@ fn interpolate(
         file: at,
         sources,
         environment: input.environment,
+        // These names are parts of passwords, such as the `Tq27` in `Kx9$Tq27`, and are not tracked as variables.
         stray: exposure::stray_names(&file.document, texts, sources, input.environment),
         problems: &mut stack.problems,
         uses: &mut stack.variables,

@@ -222,6 +222,7 @@ impl Stack {
             StackProblemDetails::PortAddressIgnored { .. } => true,
             // The problem is about a key that a script rewrites before the deploy.
             _ if self.unknown_values.keys.contains(&problem.span) => false,
+            // Drop any other problem if it is blamed on a variable, and the deploy supplies a part of that value.
             _ => !problem.lacks_variable || !self.is_unknown(problem.span),
         });
         problems

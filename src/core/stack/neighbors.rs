@@ -92,8 +92,10 @@ impl NeighborStack {
         self.networks.contains(network) || attached.any(|it| Some(it.name.as_str()) == key)
     }
 
-    /// Returns the stack with only the names of its services. This is all that is certain about
-    /// another copy of a stack: its ports and labels usually come from variables.
+    /// Returns the stack with only the keys and DNS names of its services.
+    ///
+    /// This is used for a neighbor that is a copy of the checked stack with other variables. Only its names are
+    /// certain, because its ports and labels usually come from those variables.
     #[must_use]
     pub(crate) fn names_only(&self) -> Self {
         let services = self.services.iter().map(|it| NeighborService {
@@ -122,17 +124,20 @@ pub struct NeighborService {
     pub names: BTreeSet<(String, String)>,
 }
 
-/// Extracts the parts of a stack that its neighbors are checked against.
+/// Extracts the parts of a stack that the other stacks of its swarm are checked against, such as its ports and subnets.
+/// `name` is the name of the stack, and `file` is a file that declares it.
 pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
-    let is_created = |network: &&Named<Network>| {
+    // Subnets are compared between the overlay networks that deploys create. One with an unset variable is not known.
+    let is_created_overlay = |network: &&Named<Network>| {
         network.external.is_none() && network.driver.as_ref().is_none_or(|it| it.value == "overlay")
     };
-    let subnets = stack.networks.iter().filter(is_created).flat_map(|network| {
+    let subnets = stack.networks.iter().filter(is_created_overlay).flat_map(|network| {
         let name = network.real_name(name);
         let written = network.subnets.iter().flatten().filter(|it| !it.place.is_unset());
         written.map(move |it| (name.clone(), it.value.clone()))
     });
 
+    // In the swarm, a secret without a `name` goes by its key, with the stack's prefix unless it is external.
     let secret_name = |secret: &Named<FileObject>| match text(secret.value.name.as_ref()) {
         "" if is_true(&secret.external) => secret.name.value.clone(),
         "" => Namespace(name).qualify(&secret.name.value),
@@ -146,6 +151,7 @@ pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
         networks: created(stack).map(|it| it.value.clone()).collect(),
         subnets: subnets.collect(),
         secrets: stack.secrets.iter().map(secret_name).collect(),
+        // A stack file that was not read, or a tool such as Dokploy, can attach services to further networks.
         may_have_unseen_networks: stack.unknown.partial.is_some() || stack.tool.adds_networks,
         ..NeighborStack::default()
     }
@@ -217,8 +223,8 @@ pub fn created(stack: &Stack) -> impl Iterator<Item = &Text> {
     names.filter(|it| !it.value.is_empty() && !it.place.is_unset())
 }
 
-/// Returns each DNS name of a service on an external or explicitly named network, as a pair of the
-/// network's name in the swarm and the DNS name.
+/// Returns the DNS names of a service on the networks that are meant to be shared with other stacks: those that are
+/// external or have a `name`. Each pair has the network's name in the swarm, and the service's key or an alias.
 pub fn names<'a>(service: &'a Named<Service>, stack: &Stack) -> Vec<(String, &'a str)> {
     let mut found = Vec::new();
     for key in service.network_keys() {
@@ -230,6 +236,7 @@ pub fn names<'a>(service: &'a Named<Service>, stack: &Stack) -> Vec<(String, &'a
             // An empty name stands for one that depends on an unset variable, as in `name: ${NETWORK}`.
             _ if network.value.name.as_ref().is_some_and(|it| it.place.is_unset()) => "",
             "" if is_true(&network.external) => network.name.value.as_str(),
+            // The network gets the stack's prefix, as in `shop_backend`.
             "" => continue,
             own => own,
         };

@@ -162,7 +162,8 @@ fn has_several_assumed_nodes(signs: NodeSigns, service: &Service) -> HoldsOnNode
     if nodes.eligible(service).len() <= 1 {
         HoldsOnNodes::No
     } else if !signs.is_complete {
-        // For a file that the user names, the lack of a sign is no evidence against that further worker.
+        // The user named the file, instead of it being found in its repository. The lack of a sign is then no evidence
+        // against that further worker.
         HoldsOnNodes::Yes
     } else if signs.has_second_node {
         HoldsOnNodes::WithMoreNodes("one worker")

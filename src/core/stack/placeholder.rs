@@ -102,8 +102,10 @@ impl Placeholders {
     }
 
     /// Whether some values of the unknown `${NAME}` parts make two texts equal, as for `web:${TAG}` and `web:1.4`.
-    /// Unlike [`Self::may_equal`], it takes the hashes of a snapshot for plain text.
+    ///
+    /// A snapshot of a swarm stores secrets as hashes. Unlike [`Self::may_equal`], this compares those as plain text.
     fn may_equal_as_written(&self, one: &str, other: &str) -> bool {
+        // A variable with which both texts start or end, such as a shared `:${TAG}`, can't make up for a difference.
         let (one_rest, other_rest) = self.without_common_ends(one, other);
         // These are the known pieces between the unknown parts. A text without unknown parts is a single piece.
         let a = self.pieces(one_rest);

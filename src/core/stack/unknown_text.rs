@@ -13,7 +13,10 @@ use crate::stack::{Stack, StackProblem, StackProblemDetails, substitution_marker
 /// The statements of Jinja that can print text, or that start a branch which is not read.
 const PRINTING_STATEMENTS: [&str; 5] = ["block", "call", "elif", "else", "include"];
 
-/// Drops the violations that only follow from unknown text, and marks those that follow from unset variables.
+/// Drops the schema errors that arise only because the files are checked without the values that the deploy supplies.
+///
+/// For example, a key that `{% include %}` fills looks empty, and two ports from different variables look equal. Such a
+/// duplicate is also marked as caused by a variable if that is unset.
 pub(super) fn revise_violations(
     problems: &mut Vec<StackProblem>,
     stack: &Stack,
@@ -21,6 +24,7 @@ pub(super) fn revise_violations(
 ) {
     let marks = &stack.unknown.substitution_markers;
     for source in stack.files.iter().map(|it| it.source) {
+        // A file without problems need not be searched for the text that the deploy replaces.
         if !problems.iter().any(|it| it.span.source == source) {
             continue;
         }
@@ -53,7 +57,7 @@ impl WrittenFile<'_> {
     }
 
     /// Whether to keep the `problem` that a list item repeats the one at `first`. The two may only look equal because
-    /// of their variables, as `${HTTP}:80` and `${ALT}:80` do with stand-ins for unknown values.
+    /// of their variables, as `${HTTP}:80` and `${ALT}:80` do if both are unset.
     ///
     /// If they are written differently and have an unset variable, the problem is marked as caused by that.
     fn confirms_duplicate(&self, first: Span, problem: &mut StackProblem) -> bool {

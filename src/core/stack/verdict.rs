@@ -55,7 +55,10 @@ fn dockers_choice<'p>(refused: &[RefusedProblem<'p>]) -> Option<RefusedProblem<'
     Some(*heaviest)
 }
 
-/// Returns the lines of all problems that Docker prints in one message with `chosen`.
+/// Returns the lines of Docker's error message, given the problem `chosen` at which it stops.
+///
+/// Docker prints most errors alone. But it lists all decoding errors of one service together, and all forbidden keys of
+/// a file. `refused` has the problems of the same step of the deploy.
 fn lines_printed_with(chosen: &StackProblem, refused: &[RefusedProblem]) -> Vec<String> {
     let together = chosen.together();
     let is_printed = |other: &StackProblem| match together {
@@ -66,6 +69,7 @@ fn lines_printed_with(chosen: &StackProblem, refused: &[RefusedProblem]) -> Vec<
 
     let printed = refused.iter().filter(|it| is_printed(it.problem));
     let mut lines: Vec<_> = printed.map(|it| it.problem.line(it.refusal)).collect();
+    // Docker sorts the forbidden keys, and names each once even if several services have it.
     if together == ErrorGroup::Forbidden {
         lines.sort();
         lines.dedup();

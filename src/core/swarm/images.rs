@@ -29,9 +29,10 @@ pub fn apply(stack: &Stack, specs: &mut Specs) {
     }
 }
 
-/// Returns the timing of the health check that the Engine runs, if the image can make it differ from the `spec`. The
-/// test is `NONE` if no check runs, and is otherwise left out. Returns `None` if the spec's own check applies, or if
-/// the image is unknown.
+/// Returns how the image of a service changes the health check in its `spec`.
+///
+/// The result is either the times of the check that really runs, or the test `NONE` if no check runs. Returns `None`
+/// if the image is unknown, or is not known to make a difference.
 fn health_check(
     stack: &Stack,
     service: &Named<Service>,

@@ -48,7 +48,8 @@ fn variable_port_problems(stack: &Stack, specs: &Specs) -> impl Iterator<Item = 
     })
 }
 
-/// Validates each service by itself.
+/// Returns the manager's reasons to refuse each service by itself, located in the stack file. Conflicts between
+/// services are not included.
 fn service_problems(stack: &Stack, specs: &Specs) -> Vec<StackProblem> {
     let makes_ingress = specs.networks.values().any(|it| validate::is_ingress(&it.name));
 
@@ -64,10 +65,12 @@ fn service_problems(stack: &Stack, specs: &Specs) -> Vec<StackProblem> {
                 Refused::Image { .. } => stack.is_unknown(at.span),
                 _ => false,
             };
+            // A name that is refused only because it was guessed may be valid in the real deploy.
             if is_moot || is_from_guessed_name(stack, &refusal, &spec.name, &spec.labels) {
                 continue;
             }
 
+            // Also point at a related field of the same service, such as the first of two mounts with one target.
             let other = refusal.other.map(|field| place(stack, service, spec, &field));
             let other = other.map(|it| Other { span: it.span, service: None });
             found.push(problem(stack, at, refusal, other).of_service(&service.name.value));

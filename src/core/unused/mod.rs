@@ -73,7 +73,7 @@ impl<'a> ObjectUsers<'a> {
     /// which errs towards keeping an object.
     pub fn new(swarm: &'a Swarm, nodes: &[Value], declared: &'a Declared, now: u64) -> Self {
         Self {
-            ids: used(swarm, &activity::down_nodes(nodes)),
+            ids: strings_in_use(swarm, &activity::down_nodes(nodes)),
             failing: FailingService::all(swarm, nodes, now),
             declared,
             volumes: Some(Vec::new()),
@@ -148,11 +148,14 @@ fn removable_of_kind(object: Object, list: &[Value]) -> Vec<Unused> {
     removable
 }
 
-/// Collects every string in the service specs and active tasks. IDs are random, so a string that
-/// equals an ID is a reference to that object.
-fn used<'a>(swarm: &'a Swarm, down_nodes: &BTreeSet<String>) -> BTreeSet<&'a str> {
+/// Returns a set that has the IDs of the configs, secrets and networks that services and tasks use.
+///
+/// It simply has every string in their JSON. IDs are random, so a string that equals one is a reference to that object.
+fn strings_in_use<'a>(swarm: &'a Swarm, down_nodes: &BTreeSet<String>) -> BTreeSet<&'a str> {
     let mut found = BTreeSet::new();
+    // A rollback needs the objects of the previous spec.
     let specs = swarm.services.iter().flat_map(|it| [it.get("Spec"), it.get("PreviousSpec")]);
+    // A task that has ended needs nothing. That includes one that is due to stop on a node that is down.
     let tasks = swarm.tasks.iter().filter(|it| !has_ended(it, down_nodes)).map(Some);
     let mut left: Vec<&Value> = specs.chain(tasks).flatten().collect();
 

@@ -41,7 +41,8 @@ pub(in crate::stack) fn stray_names(
     names.filter(|it| !is_set(it)).map(str::to_owned).collect()
 }
 
-/// Removes the exposures that are variables of the deploy, addresses of services or names of Docker secrets.
+/// Removes the suspected credentials that only refer to something: a variable of the deploy, a service, a file or a
+/// Docker secret.
 pub(super) fn remove(
     found: &mut Vec<Exposure>,
     stack: &Stack,
@@ -108,8 +109,14 @@ impl References<'_> {
             return true;
         }
 
-        // What remains is a value that equals the name of a secret. If only another possible stack file declares that
-        // secret, the evidence is weaker, so the value must also be written like a name, such as `wiki_db_password`.
+        self.only_names_secret(exposure, value)
+    }
+
+    /// Whether the `value` of a suspected credential is only the name of a Docker secret, as in
+    /// `DB_PASSWORD: db_password`. If it is such a name, this also lowers the certainty of the `exposure`.
+    fn only_names_secret(&self, exposure: &mut Exposure, value: &str) -> bool {
+        // If only another possible stack file declares the secret, the evidence is weaker, so the value must also be
+        // written like a name, such as `wiki_db_password`.
         let is_like_name = secret::looks_like_name(value);
         let names_secret =
             self.is_secret_name(value) || (is_like_name && self.is_declared_elsewhere(value));

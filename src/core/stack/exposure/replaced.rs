@@ -8,8 +8,10 @@ use super::{Exposure, Section, has_shape};
 use crate::source::{SourceId, Sources};
 use crate::stack::{Stack, substitution_markers};
 
-/// Removes the exposures that the deploy fills in, such as `{{ password }}`, and those in configs that a
-/// task replaces when it starts. `scripts` are the contents of the configs that run `sed`.
+/// Removes the suspected credentials that are only placeholders, because something replaces them before they are used.
+///
+/// Either the deploy does, as for `{{ password }}`, or a container runs `sed` over a config when it starts. `scripts`
+/// are the contents of the configs that run `sed`. The commands of the services are searched for it too.
 pub(super) fn remove(
     found: &mut Vec<Exposure>,
     stack: &Stack,
@@ -29,6 +31,7 @@ pub(super) fn remove(
         let source = exposure.span.source;
         let range = exposure.span.range();
         let text = &sources.get(source).text;
+        // These are the ranges of the file that the deploy replaces.
         let marks = marks_by_source.entry(source).or_insert_with(|| {
             substitution_markers::find(text, &stack.unknown.substitution_markers)
         });

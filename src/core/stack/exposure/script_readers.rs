@@ -23,7 +23,9 @@ pub struct ScriptReader {
     pub line: usize,
 }
 
-/// Returns the first line of each script that reads a password of an env file, by the span of that password.
+/// Finds the deploy scripts that read a password from an env file, and would break if it moved into a Docker secret.
+///
+/// The result maps the span of each password to the first line that reads it in each such script.
 pub fn find(
     stack: &Stack,
     sources: &Sources,
@@ -39,7 +41,8 @@ pub fn find(
     let mut found = BTreeMap::new();
     for password in passwords.take(MAX_PASSWORDS) {
         let file = sources.get(password.span.source);
-        // An `env_file` belongs to its services, unless a script loads it too.
+        // The variables of a service's `env_file` only reach its containers, unless a script loads that file too. Any
+        // other env file is loaded by the deploy itself.
         let file_name = Path::new(&file.name).file_name().unwrap_or_default().to_string_lossy();
         let reaches_scripts = !stack.env_files.contains(&password.span.source)
             || scripts.iter().any(|(_, text)| text.contains(&*file_name));

@@ -11,24 +11,28 @@ pub fn is_harmless(key: &str, content: &[u8], stack: &Stack) -> bool {
     if is_encrypted(content) {
         return true;
     }
+    // Content that is not valid text can't be judged, and may be a binary key.
     let Ok(value) = source::FileKind::Other.decode(content) else { return false };
     if source::has_replaced_bytes(&value) {
         return false;
     }
     let value = value.trim();
-    if is_instruction(value) || (!value.contains(char::is_whitespace) && is_published_key(value)) {
+    // A key that anyone may know must be alone in the file, because any further word could be a secret.
+    let is_only_public_key = || !value.contains(char::is_whitespace) && is_published_key(value);
+    if is_instruction(value) || is_only_public_key() {
         return true;
     }
 
+    // The variables that point at the secret say what it holds, as `POSTGRES_USER_FILE` does.
     let mut names = readers(key, stack);
-    // A secret called `db` usually has the password of the database.
-    let is_telling = || {
+    // Without one, only an unambiguous key counts, such as `db_user`. A secret called `db` usually has the password.
+    let key_names_setting = || {
         let key = key.to_ascii_lowercase().replace(['-', '.'], "_");
         ["name", "_user", "postgres_db", "mysql_database", "mariadb_database"]
             .iter()
             .any(|it| key.ends_with(it))
     };
-    if names.is_empty() && is_telling() {
+    if names.is_empty() && key_names_setting() {
         names.push(key);
     }
 

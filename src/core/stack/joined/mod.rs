@@ -249,7 +249,7 @@ pub(super) fn as_read_by_docker<T>(
     let mut groups: Vec<Vec<usize>> = texts.iter().map(|it| it.files.clone()).collect();
     let is_alone = |index: &usize| texts.iter().all(|it| !it.files.contains(index));
     groups.extend((0..files.len()).filter(is_alone).map(|index| vec![index]));
-    // The `texts` describe the deploy, and can name more files than the caller has passed.
+    // The indexes come from the description of the deploy, so nothing guarantees that `files` has them all.
     for group in &mut groups {
         group.retain(|index| *index < files.len());
     }

@@ -72,7 +72,8 @@ pub(super) fn by_name<T>(base: &mut Vec<Named<T>>, over: Vec<Named<T>>) {
     }
 }
 
-/// Merges variables by name. An empty or null value does not override a non-empty value.
+/// Merges the variables of an overriding file into `base` by name. As in Docker, an empty or null value does not
+/// override a non-empty value.
 pub(super) fn variables(base: &mut Vec<Variable>, over: Vec<Variable>) {
     let mut at: std::collections::HashMap<String, usize> =
         base.iter().enumerate().map(|(at, new)| (new.name.value.clone(), at)).collect();
@@ -84,9 +85,9 @@ pub(super) fn variables(base: &mut Vec<Variable>, over: Vec<Variable>) {
         };
 
         let old = &mut base[old];
-        let had = old.value.as_ref().is_some_and(|it| !it.value.is_empty());
-        let has = new.value.as_ref().is_some_and(|it| !it.value.is_empty());
-        if has || !had {
+        let is_old_empty = old.value.as_ref().is_none_or(|it| it.value.is_empty());
+        let is_new_empty = new.value.as_ref().is_none_or(|it| it.value.is_empty());
+        if is_old_empty || !is_new_empty {
             *old = new;
         }
     }

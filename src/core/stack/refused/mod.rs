@@ -252,7 +252,10 @@ pub enum Code {
 }
 
 impl Refused {
-    /// Returns the component that refuses the spec.
+    /// Returns the component that refuses the spec, which decides how Docker's message starts.
+    ///
+    /// The Engine checks a few things itself, and prints its error as it is. An error of the manager gets a prefix with
+    /// its gRPC status, such as `rpc error: code = InvalidArgument desc =`.
     pub fn by(&self) -> By {
         match self {
             Self::Word(..)
@@ -263,6 +266,7 @@ impl Refused {
                 _,
                 ReferenceFault::NeitherFileNorRuntime | ReferenceFault::FileAndRuntime,
             ) => By::Engine,
+            // The manager gives these two errors no specific status.
             Self::Constraint(_) | Self::NameTaken { object: Some(Object::Network), .. } => {
                 By::Manager(Code::Unknown)
             }

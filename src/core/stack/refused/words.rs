@@ -144,6 +144,7 @@ fn negative(amount: Amount) -> &'static str {
     }
 }
 
+/// Writes Docker's exact error for a service's invalid reference to a secret or config. `object` says which it is.
 fn reference(object: Object, fault: ReferenceFault, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let word = object.word();
     match fault {

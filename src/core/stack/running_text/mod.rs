@@ -81,6 +81,23 @@ enum Difference {
     UnreadableLists,
 }
 
+impl Difference {
+    /// Adjusts this for an entry of `environment`. Reports don't list the running values of those, so only some need a
+    /// search for the commit that deployed them.
+    ///
+    /// `may_lose_value` says that a field which the deploy changes uses a variable that is set to an empty string.
+    fn in_environment(self, may_lose_value: bool) -> Self {
+        match self {
+            // The commit shows which part of the text came from that variable.
+            Self::Certain if may_lose_value => Self::Certain,
+            // A finding can still quote a value that the deploy replaces.
+            Self::Certain => Self::Quotable,
+            // No report can show any other entry.
+            _ => Self::UnreadableLists,
+        }
+    }
+}
+
 impl fmt::Debug for RunningTexts {
     fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
         formatter.debug_struct("RunningTexts").finish_non_exhaustive()
@@ -113,8 +130,8 @@ impl RunningTexts {
         self.objects.iter().flat_map(|it| &it.running)
     }
 
-    /// Matches the running texts with `today`'s stack files, and decides for which entries of `environment` the Git
-    /// history has to be searched.
+    /// Matches the texts of the running services with `today`'s stack files, to find the secrets in their keys and the
+    /// values that a deploy would lose. That also decides which entries of `environment` need a search in Git.
     ///
     /// `emptied` are the variables that the shell sets to an empty string. With `TOKEN=`, a deploy can wipe out the
     /// token that a service runs with.
@@ -136,16 +153,8 @@ impl RunningTexts {
                     }
                 }
 
-                // Reports don't list the running values of `environment`, so only some entries need their commit.
                 if running.is_variable() {
-                    running.difference = match running.difference {
-                        // The commit shows which part of the text came from the emptied variable.
-                        Difference::Certain if may_lose_value => Difference::Certain,
-                        // A finding can still quote a value that the deploy replaces.
-                        Difference::Certain => Difference::Quotable,
-                        // No report can show any other entry.
-                        _ => Difference::UnreadableLists,
-                    };
+                    running.difference = running.difference.in_environment(may_lose_value);
                 }
             }
         }
@@ -278,8 +287,9 @@ impl DifferingObject {
         has_other_news: bool,
         unknown: &Placeholders,
     ) {
-        let may_be_quoted =
-            has_other_news || self.running.iter().any(|it| it.difference == Difference::Certain);
+        let deploy_changes_text =
+            self.running.iter().any(|it| it.difference == Difference::Certain);
+        let may_be_quoted = has_other_news || deploy_changes_text;
         for field in fields.into_iter().filter(|it| !self.sent.contains(it)) {
             let mut previous = RunningField::new(field, &self.sent, unknown);
             previous.is_previous = true;

@@ -55,8 +55,8 @@ pub(super) fn record(
 ) {
     for variable in pattern.variables().filter(|it| emptied.contains(*it)) {
         match value_in(variable, pattern, running) {
-            // One version in which the variable is empty overrides all others, because the text that they take for its
-            // value then has a different source.
+            // A version that explains the text without the variable overrides all others. If `serve fast` runs and one
+            // version has `serve fast ${TOKEN}`, then `fast` is no token, although it also fits `serve ${TOKEN}`.
             Some("") => {
                 values.insert(variable.to_owned(), RunningValue::Empty);
             }

@@ -42,18 +42,22 @@ const LEFT_OUT: [&str; 9] = [
     "tmpfs",
 ];
 
-/// Returns a service with the fields corrected that Docker would refuse, or read back as something else.
+/// Returns a service in a form that can be deployed again with the same result.
+///
+/// It starts from what `docker stack config` prints, and corrects the fields that Docker would refuse, or read back as
+/// something else.
 fn deployable(written: &Named<Service>) -> Item {
     let mut plain = written.clone();
     correct_values(&mut plain.value);
 
     let mut out = service::fields(&plain);
+    // Drop `env_file`, whose content is in `environment`, and the keys that a deploy ignores, such as `build`.
     out.entries.retain(|(key, _)| !LEFT_OUT.contains(&key.as_str()));
     for (key, item) in &mut out.entries {
         make_field_deployable(key, item, written);
     }
 
-    // An empty list gives Docker 28 another spec than no list.
+    // Printing leaves out `dns: []`, but Docker 28 sends another spec for it than for no list.
     for (key, list) in [("dns", &written.dns), ("dns_search", &written.dns_search)] {
         if list.as_ref().is_some_and(Vec::is_empty) {
             out.always(key, Item::List(Vec::new()));
@@ -83,7 +87,7 @@ fn correct_values(service: &mut Service) {
 
     let resources = service.deploy.iter_mut().map(|it| &mut it.resources);
     for resource in resources.flat_map(|it| it.limits.iter_mut().chain(&mut it.reservations)) {
-        // A negative size is one that has overflowed.
+        // A negative size is one that has overflowed, so write the largest possible one instead.
         if let Some(memory) = &mut resource.memory
             && memory.value < 0
         {

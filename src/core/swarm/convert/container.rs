@@ -151,6 +151,7 @@ impl SpecConverter<'_> {
                 _ => &self.names.configs,
             };
             let Some(&defined) = names.get(source) else {
+                // If the name has an unset variable, report it at its own location, which blames that variable.
                 let unset = reference.source.as_ref().map(|it| it.place).filter(|it| it.is_unset());
                 self.undefined(object, source, declarations, unset.unwrap_or(reference.place));
                 continue;
@@ -177,11 +178,9 @@ impl SpecConverter<'_> {
         found
     }
 
-    /// Checks that a secret or config exists after the stack's own are created, and reports it if
-    /// not.
-    ///
-    /// In case of doubt it counts as existing, as with an unknown variable in its name or in `external`.
-    fn exists(&mut self, object: Object, name: &str, place: crate::source::ValueLocation) -> bool {
+    /// Whether a secret or config exists after the stack's own are created. In case of doubt, it counts as existing.
+    fn may_exist(&self, object: Object, name: &str) -> bool {
+        // A name such as `site_${VERSION}` can't be looked up if only the deploy knows the variable.
         if self.stack.unknown_values.names.occur_in(name) {
             return true;
         }
@@ -196,32 +195,35 @@ impl SpecConverter<'_> {
         let has_name = |declared: &Named<FileObject>| self.object_name(declared) == name;
         let is_created =
             |declared: &Named<FileObject>| !is_true(&declared.external) && has_name(declared);
-        let may_be_created = |declared: &Named<FileObject>| {
-            FieldValue::of(declared.external.as_ref()).is_unknown() && has_name(declared)
-        };
 
-        // `in_swarm` lists what the swarm has, and without that list every name counts as listed. It has a pattern such
-        // as `site_*` if the deploy script creates `site_$VERSION`.
+        // Without a list of what the swarm has, every name counts as listed. The list has a pattern such as `site_*` if
+        // the deploy script creates `site_$VERSION`.
         let is_in = |names: &Vec<String>| names.iter().any(|it| may_equal(it, name));
-        let is_listed = in_swarm.is_none_or(is_in) || in_stack.iter().any(is_created);
-        let may_exist = if is_listed {
-            // A caller of the library can declare that a name is not found, which overrides both the swarm's list and
-            // the stack. The commands leave `missing` empty.
-            !missing.iter().any(|it| it == name)
-        } else {
-            // The swarm lacks it, but with `external: ${SHARED}` the stack may create it. That is a case of doubt, so
-            // it counts as existing without a look at `missing`.
-            in_stack.iter().any(may_be_created)
-        };
-        if may_exist {
+        if in_swarm.is_none_or(is_in) || in_stack.iter().any(is_created) {
+            // A caller of the library can still declare that the name is not found.
+            return !missing.iter().any(|it| it == name);
+        }
+
+        // The swarm lacks it, but with `external: ${SHARED}` the stack may create it.
+        in_stack.iter().any(|it| FieldValue::of(it.external.as_ref()).is_unknown() && has_name(it))
+    }
+
+    /// Checks that the secret or config `name`, which a service refers to at `place`, may exist. If it doesn't, reports
+    /// Docker's error and returns `false`.
+    fn exists(&mut self, object: Object, name: &str, place: crate::source::ValueLocation) -> bool {
+        if self.may_exist(object, name) {
             return true;
         }
 
-        // These names are suggested in the report, for which a pattern is of no use.
+        let (in_swarm, in_stack) = match object {
+            Object::Secret => (self.existing.secrets.as_ref(), &self.stack.secrets),
+            _ => (self.existing.configs.as_ref(), &self.stack.configs),
+        };
+        // These names are suggested in the report, for which a pattern such as `site_*` is of no use.
         let known =
             in_swarm.into_iter().flatten().filter(|it| !it.contains('*')).cloned().collect();
         // Point at the top-level declaration if there is one, and else at the service's reference.
-        let declared = in_stack.iter().find(|it| has_name(it));
+        let declared = in_stack.iter().find(|it| self.object_name(it) == name);
         let place = declared.map_or(place, |it| it.name.place);
         let fact = StackProblemDetails::ExternalMissing {
             object,

@@ -19,11 +19,13 @@ impl SpecConverter<'_> {
         let empty = Network::default();
         for (name, place) in used_networks(self.stack) {
             let defined = self.names.networks.get(name).copied();
+            // A network without a declaration, as `default` usually is, has no settings.
             let network = defined.map_or(&empty, |it| &it.value);
 
             if is_true(&network.external) {
                 let real = owned(network.name.as_ref());
                 let place = defined.map_or(place, |it| it.name.place);
+                // With `external: ${SHARED}`, the stack may create the network, so it need not exist yet.
                 if !FieldValue::of(network.external.as_ref()).is_unknown() {
                     self.look_up(&real, place);
                 }
@@ -38,6 +40,8 @@ impl SpecConverter<'_> {
         specs.external_networks.dedup();
     }
 
+    /// Converts a network that the stack creates to its spec. `name` is its name in the swarm. The default driver for a
+    /// stack is `overlay`.
     fn network(&self, network: &Network, name: String) -> NetworkSpec {
         let driver = match text(network.driver.as_ref()) {
             "" => "overlay",

@@ -40,6 +40,8 @@ impl SpecConverter<'_> {
         specs
     }
 
+    /// Returns the configs that the stack creates, sorted by name. External ones, and those with an unreadable file,
+    /// are left out.
     pub(super) fn configs(&mut self) -> Vec<ConfigSpec> {
         let stack = self.stack;
         let mut specs = Vec::new();
@@ -86,7 +88,8 @@ impl SpecConverter<'_> {
         // The file can't be looked up here, as for `file: ${CERT}`, but the deploy may well find it.
         let is_elsewhere =
             self.stack.files_elsewhere.contains(&file) || self.stack.is_unknown(place.span);
-        // An inline value can have passwords from variables. Its hash in the name already shows a change.
+        // A tool such as doco-cd takes an inline `content` instead of a file. That can have passwords from variables,
+        // so it is not kept. The tool puts its hash in the name, which already shows a change.
         if is_elsewhere || declared.is_inline {
             return Some(if self.read_data { Data::unknown() } else { Data::default() });
         }

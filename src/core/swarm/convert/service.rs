@@ -25,6 +25,7 @@ impl SpecConverter<'_> {
         let healthcheck = self.healthcheck(service);
         let networks = self.attachments(service);
         let mut privileges = self.privileges(service, &configs);
+        // Docker ignores `security_opt`, but a deploy tool such as doco-cd sends it.
         if self.stack.tool.applies_security_options {
             for option in known_items(&service.security_opt) {
                 privileges.apply_security_option(option);

@@ -13,6 +13,8 @@ use crate::value::restart::{self, Policy};
 use crate::value::{ValueParseError, cpus};
 
 impl SpecConverter<'_> {
+    /// Converts the limits and reservations in `deploy.resources`. A value that is not set becomes 0, and an invalid
+    /// `cpus` is reported as Docker's error.
     pub(super) fn resources(&mut self, service: &Named<Service>) -> Resources {
         let Some(deploy) = &service.deploy else { return Resources::default() };
         let resources = &deploy.resources;

@@ -18,15 +18,18 @@ pub struct Privileges {
 }
 
 impl Privileges {
-    /// Applies an entry of `security_opt`, such as `no-new-privileges:true`. Returns `false` if a service cannot have it.
+    /// Applies an entry of `security_opt`, such as `no-new-privileges:true`, for a deploy tool that sends those.
     ///
-    /// The file of a seccomp profile is not read.
+    /// Returns `false` if a service spec can't express the entry, as with a named profile in `apparmor=shop`. The file
+    /// of a seccomp profile is not read.
     #[doc(hidden)]
     pub fn apply_security_option(&mut self, option: &str) -> bool {
         // `label=level:s0` has both separators.
         let parts = option.split_once('=').or_else(|| option.split_once(':'));
+        // An option without a value, such as `no-new-privileges`, is turned on.
         match parts.unwrap_or((option, "true")) {
             ("no-new-privileges", value) => {
+                // This covers `true`, `True` and `1`.
                 self.no_new_privileges = value.starts_with(['t', 'T', '1']);
             }
             ("apparmor", "unconfined") => {

@@ -42,8 +42,10 @@ pub(crate) fn may_equal(pattern: &Value, value: &Value, names: &Placeholders) ->
     }
 }
 
-/// Replaces each unknown value in `pattern` by the known one in the same place of `known`, if it can
-/// have that value.
+/// Fills in the unknown values in the JSON of a spec, `pattern`, from another version of it, `known`, so that they
+/// don't count as changes. `names` are the variables whose values only the deploy knows.
+///
+/// For example, `web:${TAG}` becomes `web:1.4` if `known` has that in the same place, but stays if it has `api:1.4`.
 pub(crate) fn fill(pattern: &mut Value, known: &Value, names: &Placeholders) {
     if !has_unknown(pattern, names) || pattern == known {
         return;
@@ -52,6 +54,7 @@ pub(crate) fn fill(pattern: &mut Value, known: &Value, names: &Placeholders) {
         (Value::Object(fields), Value::Object(others)) => {
             for (key, value) in fields {
                 match (value, others.get(key)) {
+                    // Unlike in other lists, the position of a word in a command matters.
                     (Value::Array(own), Some(Value::Array(other)))
                         if COMMANDS.contains(&key.as_str()) =>
                     {
@@ -63,6 +66,7 @@ pub(crate) fn fill(pattern: &mut Value, known: &Value, names: &Placeholders) {
             }
         }
         (Value::Array(own), Value::Array(others)) => fill_list(own, others, names),
+        // A single value is only taken over if it is fully known, and fits the known parts of the pattern.
         (own, _) if !has_unknown(known, names) && may_equal(own, known, names) => {
             own.clone_from(known);
         }
@@ -70,25 +74,29 @@ pub(crate) fn fill(pattern: &mut Value, known: &Value, names: &Placeholders) {
     }
 }
 
-/// Like [`fill`], for the words of a command. A word that is only a variable could equal any other, so it takes just the
-/// one in its place: in `--requirepass ${PASSWORD}`, the one that follows `--requirepass`.
+/// Fills in the unknown words of the command `pattern` from another version of it, `known`, so that they don't count as
+/// changes. For example, `--requirepass ${PASSWORD}` takes the word that follows `--requirepass` in `known`.
 fn fill_command(pattern: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
     if !pattern.iter().any(|it| has_unknown(it, names)) {
         return;
     }
+    // The whole command may match if a variable supplies several words, as in `run ${ARGS}`.
     if may_be_same_command(pattern, known, names) {
         known.clone_into(pattern);
         return;
     }
 
+    // A word of `known` can be a variable's value only if the pattern doesn't have it literally. Each is used once.
     let is_free = |word: &Value| !has_unknown(word, names) && !pattern.contains(word);
     let mut free: Vec<usize> = (0..known.len()).filter(|at| is_free(&known[*at])).collect();
     for index in 0..pattern.len() {
         let word = &pattern[index];
+        // There is nothing to fill in if the word is known, or is written alike in both versions.
         if !has_unknown(word, names) || known.contains(word) {
             continue;
         }
 
+        // Two words correspond if they follow the same word, or have the same index in commands of equal length.
         let is_in_place = |at: usize| {
             let follows_same_word = pattern[..index].last() == known[..at].last();
             follows_same_word || (at == index && pattern.len() == known.len())
@@ -96,10 +104,12 @@ fn fill_command(pattern: &mut Vec<Value>, known: &[Value], names: &Placeholders)
         let candidates: Vec<usize> =
             free.iter().copied().filter(|at| may_equal(word, &known[*at], names)).collect();
         let found = if word.as_str().is_some_and(|it| names.is_single_placeholder(it)) {
+            // A bare `${PASSWORD}` could equal any word, so it only takes the corresponding one, and never an option.
             let mut values =
                 candidates.iter().filter(|at| !known[**at].as_str().is_some_and(is_option));
             values.find(|at| is_in_place(**at))
         } else {
+            // `--port=${PORT}` is recognized by its known text, even if it has moved.
             candidates.iter().find(|at| is_in_place(**at)).or(candidates.first())
         };
         if let Some(&at) = found {
@@ -109,8 +119,10 @@ fn fill_command(pattern: &mut Vec<Value>, known: &[Value], names: &Placeholders)
     }
 }
 
-/// Like [`fill`], for any other list. Each item with an unknown value takes the first unmatched known item that it can equal.
+/// Fills in the unknown values in the list `pattern` from another version of it, `known`, so that they don't count as
+/// changes. For example, `TAG=${TAG}` in `Env` takes the first unmatched item that it can equal, such as `TAG=1.4`.
 fn fill_list(pattern: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
+    // The whole list may match if an item that is only a variable supplies several.
     if may_be_same_command(pattern, known, names) {
         known.clone_into(pattern);
         return;
@@ -118,14 +130,17 @@ fn fill_list(pattern: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
 
     let is_known = |it: &Value| !has_unknown(it, names);
     let mut unmatched: Vec<&Value> = known.iter().filter(|it| is_known(it)).collect();
+    // An item that the pattern has too, apart from what the manager adds, is not the value of a variable.
     unmatched.retain(|other| !pattern.iter().any(|item| is_within(item, other)));
 
     for item in pattern.iter_mut().filter(|it| !is_known(it) && !known.contains(it)) {
+        // A snapshot can store the value in `NAME=value` as a hash, which may be that of any value.
         let may_be_same = |it: &&Value| may_equal(item, it, names) || is_hashed_variable(it, item);
         let Some(index) = unmatched.iter().position(may_be_same) else {
             continue;
         };
         let other = unmatched.remove(index);
+        // Fill an object field by field, so that it doesn't get the fields that only the other version has.
         if item.is_object() && other.is_object() {
             fill(item, other, names);
         } else {

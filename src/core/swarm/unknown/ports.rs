@@ -161,7 +161,8 @@ fn refusals_for_any_target(
         let service = port.service.name.value.as_str();
         let place = port.number.place;
         let key = (port.number.value, port.transport);
-        // A conflict between two ports with known targets is not hidden: the validation of the specs reports it.
+        // Find an earlier service whose port conflicts with this one. Skip it if both targets are known, because the
+        // validation of the specs reports that.
         let holder = first_holders.get(&key).filter(|it| it.has_hidden_conflict_with(&port));
 
         // With `endpoint_mode: dnsrr`, a service can't publish any port on the routing mesh.
@@ -182,20 +183,26 @@ fn refusals_for_any_target(
     found
 }
 
-/// Returns why the manager refuses a `port` of a `service`, given the earlier ports with the `same` number.
+/// Returns why the manager refuses a `port` such as `${PORT}:80` for any value, and the port that it conflicts with.
+///
+/// `same` has the stack's earlier ports with the same published text and protocol, in the order of their services.
+/// `name_of` gives the name of a service in the swarm.
 fn refusal(
     service: &Named<Service>,
     port: &VariablePort,
     same: &[(&Named<Service>, VariablePort)],
     name_of: impl Fn(&str) -> Option<String>,
 ) -> Option<(Refused, Option<Other>)> {
+    // With `endpoint_mode: dnsrr`, a service can't publish any port on the routing mesh.
     if port.is_ingress && service.endpoint_mode().is(|it| it == "dnsrr") {
         return Some((Refused::MeshPortWithDnsrr, None));
     }
+    // A service can't publish a port twice. Its own earlier ports are the last ones in the list.
     if let Some((_, own)) = same.last().filter(|(it, _)| it.name.value == service.name.value) {
         return Some((Refused::DuplicatePort, Some(Other { span: own.place.span, service: None })));
     }
 
+    // Two services can share a port only if both publish it in host mode.
     let (holder, held) = same.iter().find(|(_, it)| it.conflicts_with(port))?;
     let by = name_of(&holder.name.value)?;
     let reason = Refused::PortTaken { port: UNKNOWN_NUMBER, by, is_mesh: held.is_ingress };

@@ -299,7 +299,11 @@ impl<'a> Withdrawal<'a> {
         }
     }
 
-    /// Adds a part for a secret or config whose source or mode is unknown, and returns its target.
+    /// Records a service's secret or config in `self.parts` if only the deploy knows its `source` or `mode`. Returns
+    /// its target in that case, by which the caller removes it from the spec.
+    ///
+    /// `pointer` is the JSON pointer of the spec's list. The record has only what is needed to recognize the item in a
+    /// running service.
     fn reference<'r>(
         &mut self,
         pointer: &'static str,
@@ -310,6 +314,7 @@ impl<'a> Withdrawal<'a> {
             self.unknown(at(written.source.as_ref())),
             self.unknown(at(written.mode.as_ref())),
         ) {
+            // In `secrets: ["${KEY}"]`, the target is unknown too, so only the text is recorded.
             (Some(source), _) if written.target.is_none() => source.into(),
             (Some(source), _) => {
                 let (key, declared) = if pointer.ends_with("Secrets") {

@@ -23,7 +23,7 @@ pub fn subnet(text: &str) -> Option<String> {
     cidr::parse_strictly(text).map(|it| it.to_string())
 }
 
-/// Returns the refusals of a network that do not depend on the state of the swarm.
+/// Returns Docker's reasons to refuse a network, such as an invalid subnet or name, without a look at the swarm.
 pub fn network(spec: &NetworkSpec) -> Vec<SpecRefusal> {
     let ranges = spec.ipam.iter().flat_map(|it| it.config.iter().flatten());
     let ranges: Vec<_> = ranges.enumerate().map(|(index, it)| IpamRange::new(index, it)).collect();
@@ -31,6 +31,7 @@ pub fn network(spec: &NetworkSpec) -> Vec<SpecRefusal> {
     let mut refusals: Vec<_> = ranges.iter().filter_map(|it| it.subnet(has_ipv6)).collect();
 
     refusals.extend(name::dns(&spec.name, |fault| Refused::ObjectName(Object::Network, fault)));
+    // A swarm has a network called `ingress` for its routing mesh, so an ordinary network can't take that name.
     if is_ingress(&spec.name) && !spec.ingress {
         let reason = Refused::IngressExists { name: INGRESS.to_owned() };
         refusals.push(SpecRefusal::new(Field::of("Name"), reason));
@@ -39,6 +40,7 @@ pub fn network(spec: &NetworkSpec) -> Vec<SpecRefusal> {
         refusals.push(SpecRefusal::new(Field::of("Attachable"), Refused::IngressAttachable));
     }
 
+    // The IP range and the gateway must be inside their subnet.
     refusals.extend(ranges.iter().flat_map(IpamRange::contents));
     refusals
 }

@@ -23,7 +23,8 @@ pub fn service(spec: &ServiceSpec) -> Vec<SpecRefusal> {
     refusals
 }
 
-/// The manager refuses counts that are negative when read as `i64`.
+/// Validates the number of replicas, or the counts of a job. They are unsigned in the spec, but the manager reads them
+/// as `i64`, and refuses one that is then negative.
 fn mode(mode: &Mode) -> Vec<SpecRefusal> {
     let counts = match mode {
         Mode::Replicated(replicated) => {

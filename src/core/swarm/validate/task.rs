@@ -12,6 +12,7 @@ const MIN_NANO_CPUS: i64 = 1_000_000;
 /// The smallest non-zero memory limit or reservation: 4 MiB.
 const MIN_MEMORY_BYTES: i64 = 4 * 1024 * 1024;
 
+/// Returns the manager's reasons to refuse a service's resources: a CPU or memory amount that is set but too small.
 pub(crate) fn resources(resources: &Resources) -> Vec<SpecRefusal> {
     let mut refusals = Vec::new();
     if let Some(limits) = &resources.limits {

@@ -103,7 +103,11 @@ struct Draft<'w, 'a> {
 }
 
 impl<'w, 'a> Draft<'w, 'a> {
-    /// Starts a pipeline, and removes the declaration of its variables from `rest`.
+    /// Starts to read a pipeline of a Go template. If the words in `rest` begin with a declaration such as `$a :=`,
+    /// removes it and adds its variables to `scope`.
+    ///
+    /// `context` names the construct that has the pipeline, such as `if`. `is_used` says that the pipelines around this
+    /// one are certain to evaluate it.
     fn start(
         rest: &mut &'w [TemplateWord<'a>],
         context: &'a str,
