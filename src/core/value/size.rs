@@ -38,6 +38,7 @@ pub fn read(text: &str) -> Result<i64, ValueParseError<Reason>> {
     let unit = &text[amount.len()..];
     // Docker's message keeps the case of a suffix that is longer than every unit.
     let suffix = if unit.len() > "kib".len() { unit.to_owned() } else { lower_text(unit) };
+    // `UNITS` has the spellings of each power of 1024 in order, so `k` and `kb` are at the index 1.
     let power = UNITS.iter().position(|it| it.contains(&suffix.as_str()));
 
     let invalid = || Reason::Invalid { text: text.to_owned() };

@@ -93,6 +93,7 @@ impl WatchContext {
         self.specs = by_id(services, |it| {
             Arc::new(serde_json::from_value(without_nulls(&it["Spec"])).unwrap_or_default())
         });
+        // Find out from each spec whether its program is meant to exit, and whether it has a health check.
         self.programs = programs(&self.specs);
         self.rollbacks = by_id(services, RollbackEffect::read);
 

@@ -61,6 +61,27 @@ pub(super) fn failed_tasks<'a>(
         .collect()
 }
 
+/// Returns the slots with a task that makes up for an earlier failure: one that has not failed itself, and that Swarm
+/// wants to run or that has completed. A slot is a replica, or a node of a global service.
+fn retried_slots(
+    service: &WatchedService,
+    tasks: &[&WatchedTask],
+    expectation: TaskExpectation,
+) -> BTreeSet<WatchedSlot> {
+    let is_retry = |task: &WatchedTask| {
+        if expectation.is_failure(task.state, task.error()) {
+            return false;
+        }
+        // A *scheduled* script repeats by a long `restart_policy.delay`. A completed run may be older than the failure,
+        // so only the next run counts, and only if it is soon enough to wait for.
+        if expectation.is_scheduled() {
+            return task.is_wanted() && !is_distant_run(task, expectation);
+        }
+        task.is_wanted() || task.state == TaskState::Complete
+    };
+    tasks.iter().filter(|it| is_retry(it)).map(|it| slot(service, it)).collect()
+}
+
 /// Whether a task is the next run of a scheduled script, and is too far off to wait for.
 pub(super) fn is_distant_run(task: &WatchedTask, expectation: TaskExpectation) -> bool {
     task.desired == TaskState::Ready
@@ -106,24 +127,11 @@ impl ServiceObservations {
         context: &WatchContext,
     ) {
         let is_current = |task: &WatchedTask| answers.is_up_to_date(service, task);
-        let expectation = context.expectation(service);
         let failed = || failed.iter().copied();
         // This runs at each poll, but only the first one fills `failed_at_start`.
         let at_start =
             self.failed_at_start.get_or_insert_with(|| failed().map(|it| it.id.clone()).collect());
-
-        // A slot has been *retried* if it has a task that has not failed, and is either wanted or has completed. A
-        // scheduled script, which repeats by a long `restart_policy.delay`, has two exceptions: a completed run doesn't
-        // make up for a later failure, and neither does a next run that is too far off to wait for.
-        let is_done =
-            |task: &WatchedTask| task.state == TaskState::Complete && !expectation.is_scheduled();
-        let retried = tasks.iter().filter(|it| it.is_wanted() || is_done(it));
-        let retried: BTreeSet<WatchedSlot> = retried
-            .filter(|it| {
-                !expectation.is_failure(it.state, it.error()) && !is_distant_run(it, expectation)
-            })
-            .map(|it| slot(service, it))
-            .collect();
+        let retried = retried_slots(service, tasks, context.expectation(service));
 
         let is_earlier = |task: &&WatchedTask| {
             let is_superseded =

@@ -37,6 +37,10 @@ struct Life {
 pub(super) struct TaskLives(BTreeMap<String, Life>);
 
 impl TaskLives {
+    /// Remembers when each of the `tasks` began to start and whether it ran, because an ended task shows neither.
+    ///
+    /// `delays` and `is_checked`, which says whether there is a health check, describe the service at this poll. A task
+    /// keeps those of the poll that first saw it, because a rollback replaces them.
     pub(super) fn record(
         &mut self,
         tasks: &[&WatchedTask],
@@ -47,6 +51,7 @@ impl TaskLives {
             let life = Life { started_at: None, has_run: false, delays, is_checked };
             let life = self.0.entry(task.id.clone()).or_insert(life);
             life.has_run |= task.state == TaskState::Running;
+            // `age` is the time from the task's creation to its current state.
             if task.state == TaskState::Starting {
                 life.started_at.get_or_insert(task.age);
             }
@@ -72,8 +77,10 @@ impl TaskLives {
         delays: AllowedDelays,
     ) -> Option<HealthFailure> {
         // Swarm records no error if an unhealthy server stops gracefully. It shows as a task with a health check that
-        // exited with 0 and was never seen running. `false` leaves out a task that no poll saw before its end.
-        let has_never_passed = self.may_be_unhealthy(task, false) && !self.has_run(task);
+        // exited with 0 and was never seen running. A task that no poll saw before its end may have run unseen.
+        let is_checked_if_unseen = false;
+        let has_never_passed =
+            self.may_be_unhealthy(task, is_checked_if_unseen) && !self.has_run(task);
         if !task.error().is_unhealthy() && !has_never_passed {
             return None;
         }

@@ -204,6 +204,7 @@ impl<'a> ServiceView<'a> {
         let active = tasks.iter().copied().filter(|it| context.activity(it).is_active());
         let (fresh, old): (Vec<&WatchedTask>, Vec<&WatchedTask>) =
             active.partition(|it| answers.is_up_to_date(service, it));
+        // No update waits for the task of a global service on a paused node, so it doesn't count as `old`.
         let (skipped, old): (Vec<&WatchedTask>, Vec<&WatchedTask>) = old
             .into_iter()
             .partition(|it| service.kind == Kind::Global && context.is_paused(&it.node));
@@ -291,17 +292,17 @@ impl<'a> ServiceView<'a> {
         &self,
         history: &'h ServiceObservations,
     ) -> Vec<(&'h WatchedSlot, FailureCount)> {
-        // If the service has the tasks that it needs, a slot without a successor was scaled down, or its node has
-        // stopped matching the constraints. For a global service, that is certain only if restarts are unlimited:
-        // otherwise, Swarm may have given up on the slot.
         let needs_no_more = match self.service.kind {
             Kind::Replicated(count) | Kind::Job(count) => self.done() >= count,
+            // A global service has no fixed number of tasks, so one that works is enough. That holds only if restarts
+            // are unlimited: otherwise, Swarm may have given up on a slot that is still needed.
             Kind::Global | Kind::GlobalJob => max_tasks(self.service).is_none() && self.done() > 0,
         };
         let is_gone = |slot: &WatchedSlot| {
             let (_, node) = slot;
             let has_successor = self.claimed.contains(slot);
-            // A *lost* node is down or drained.
+            // A *lost* node is down or drained. If the service has the tasks that it needs, a slot without a successor
+            // was scaled down, or its node has stopped matching the constraints.
             self.context.is_lost(node) || (needs_no_more && !has_successor)
         };
         let counts = history.failure_counts().into_iter();
@@ -432,18 +433,10 @@ impl<'a> ServiceView<'a> {
         };
 
         let earlier = context.earlier(service);
-        // After a new deploy, the scheduler tries an already pending task only once more and then *forgets* it, so its
-        // message can be stale. It keeps trying a task that is bound to a node. `earlier` describes the previous spec,
-        // and is `Absent` if the service was never deployed again, or if Swarm has rolled it back.
-        let was_pending =
-            |task: &WatchedTask| task.node.is_empty() && context.predates_deploy(task);
-        let may_be_forgotten =
-            earlier != PreviousSpecState::Absent && self.unschedulable().is_some_and(was_pending);
-
         ProgressDetails {
             old_tasks: self.old.iter().filter(|it| it.state == TaskState::Running).count() as u64,
             skipped_nodes: self.skipped.iter().map(|it| it.node.clone()).collect(),
-            may_be_forgotten,
+            may_be_forgotten: self.may_be_forgotten(&earlier),
             images: self.images(),
             earlier,
             rollback: context.rollback(service),
@@ -458,6 +451,17 @@ impl<'a> ServiceView<'a> {
             earlier_failure: history.earlier_cause.clone(),
             ..ProgressDetails::default()
         }
+    }
+
+    /// Whether the message of a task that finds no node may be stale. After a new deploy, the scheduler tries an
+    /// already pending task only once more, and then forgets it.
+    fn may_be_forgotten(&self, previous_spec: &PreviousSpecState) -> bool {
+        // There is no previous spec if the service was never deployed again, or if Swarm has rolled it back.
+        let was_deployed_again = *previous_spec != PreviousSpecState::Absent;
+        // The scheduler keeps trying a task that is bound to a node.
+        let was_pending =
+            |task: &WatchedTask| task.node.is_empty() && self.context.predates_deploy(task);
+        was_deployed_again && self.unschedulable().is_some_and(was_pending)
     }
 
     /// Adds to `details` which task is to blame, and whether its health check may be the reason.
@@ -555,10 +559,8 @@ impl<'a> ServiceView<'a> {
     /// Swarm has stopped restarting, or the tasks keep crashing. `None` means that there is no such verdict
     /// yet.
     fn failure(&self, history: &ServiceObservations, is_updating: bool, now: u64) -> Option<State> {
-        // Swarm answers a failed task of an update with its `failure_action`, unless that is `continue`, and `state`
-        // reports the pause or rollback. The first three checks need only one ended task, so they wait for that answer.
-        // The checks for used-up attempts and for a crash loop don't wait: an update goes on if its failures come after
-        // the monitoring period, or stay within `max_failure_ratio`.
+        // Unless `failure_action` is `continue`, Swarm pauses or rolls back an update whose task fails, and `state`
+        // reports that. The three verdicts that need only one ended task wait for this decision.
         let swarm_decides = is_updating && self.service.reacts;
         if !swarm_decides && self.ended_task(history).is_some() {
             return Some(State::Failed);
@@ -582,18 +584,10 @@ impl<'a> ServiceView<'a> {
             return Some(State::Failed);
         }
 
-        // `max` is the number of tasks that the restart policy allows in one slot.
-        if let Some(max) = max_tasks(self.service) {
-            // A successor shows that Swarm is still trying, for example because of `window`.
-            let has_successor =
-                |own: &WatchedSlot| self.fresh.iter().any(|it| slot(self.service, it) == *own);
-            let is_used_up =
-                failing.iter().any(|(slot, count)| count.total >= max && !has_successor(slot));
-            // Swarm lists only the last few tasks of a slot, so the count can be too low. A slot that has long been
-            // without a successor, or *abandoned*, therefore counts as used up too.
-            if is_used_up || has_lasted(history.abandoned, MAX_ABANDONED, now) {
-                return Some(State::Failed);
-            }
+        // The remaining verdicts don't wait for Swarm: an update goes on if its failures come after the monitoring
+        // period, or stay within `max_failure_ratio`.
+        if self.has_used_up_attempts(&failing, history, now) {
+            return Some(State::Failed);
         }
 
         // Just after `docker stack rm`, tasks can fail until the node has released the old network.
@@ -601,6 +595,26 @@ impl<'a> ServiceView<'a> {
             return None;
         }
         failing.iter().any(|(_, count)| is_crash_loop(*count)).then_some(State::Crashing)
+    }
+
+    /// Whether Swarm has stopped restarting the task of one of the `failing` slots, as after `max_attempts`. A slot is
+    /// a replica, or a node of a global service.
+    fn has_used_up_attempts(
+        &self,
+        failing: &[(&WatchedSlot, FailureCount)],
+        history: &ServiceObservations,
+        now: u64,
+    ) -> bool {
+        // Without a limit in the restart policy, Swarm never gives up.
+        let Some(max) = max_tasks(self.service) else { return false };
+        // A successor shows that Swarm is still trying, for example because of `window`.
+        let has_successor =
+            |own: &WatchedSlot| self.fresh.iter().any(|it| slot(self.service, it) == *own);
+        let is_used_up =
+            failing.iter().any(|(slot, count)| count.total >= max && !has_successor(slot));
+        // Swarm lists only the last few tasks of a slot, so the count can be too low. A slot that has long been without
+        // a successor, or *abandoned*, therefore counts as used up too.
+        is_used_up || has_lasted(history.abandoned, MAX_ABANDONED, now)
     }
 
     /// Returns how long all tasks have to run.
@@ -620,7 +634,7 @@ impl<'a> ServiceView<'a> {
                 history.failed.contains_key(&it.id) || history.earlier_failures.contains(&it.id);
             is_recorded && self.answers.is_up_to_date(self.service, it)
         };
-        // `failed` has the failures of this deploy, and `earlier_failures` those from before it.
+        // Skip the search if no task has failed, either in this deploy or before it.
         if history.failed.is_empty() && history.earlier_failures.is_empty() {
             return true;
         }
@@ -629,6 +643,7 @@ impl<'a> ServiceView<'a> {
         let mut earlier = self.tasks.clone();
         earlier.retain(|it| it.created < task.created && slot(self.service, it) == own_slot);
         earlier.sort_by_key(|it| &it.created);
+        // How long each task of the unbroken series of crashes lived, the latest first.
         let lives: Vec<u64> =
             earlier.iter().rev().take_while(|it| has_crashed(it)).map(|it| it.age).collect();
 

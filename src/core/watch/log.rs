@@ -153,12 +153,14 @@ fn in_command(line: &str) -> Vec<Range<usize>> {
 
 /// Hides the secrets at these byte ranges of `text`. Ranges that overlap or touch share one mask.
 fn masked(text: &str, mut ranges: Vec<Range<usize>>) -> String {
+    // An empty range hides nothing, and slicing at an invalid one would panic.
     ranges.retain(|range| text.get(range.clone()).is_some_and(|secret| !secret.is_empty()));
     ranges.sort_unstable_by_key(|it| it.start);
 
     let mut out = String::new();
     let mut done = 0;
     for range in ranges {
+        // The first range has no earlier mask to share, even if it starts at 0.
         let is_first = done == 0;
         if is_first || range.start > done {
             out.push_str(&text[done..range.start]);

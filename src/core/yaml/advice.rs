@@ -81,7 +81,9 @@ fn correction(
     let is_word =
         |text: &str| text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte));
     let lacks_colon = match fault.cause {
+        // There are no edits if recovery blanked the word. If it added the colon, that edit is offered below.
         SyntaxErrorCause::Slip(Slip { kind: SlipKind::NoColonAtEnd, .. }) => fault.edits.is_empty(),
+        // No repair has confirmed a cause, but go-yaml itself misses a colon.
         SyntaxErrorCause::Unknown => fault.failure.problem == GoYamlProblem::NoColon,
         _ => false,
     };

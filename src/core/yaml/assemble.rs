@@ -50,6 +50,7 @@ pub(super) fn document(
     late_aliases.retain(is_reliable);
     type_errors.retain(is_reliable);
 
+    // Docker reports all duplicate keys in one error, and `refusals` has its lines.
     let duplicates_message = (!decoded.refusals.is_empty())
         .then(|| format!("yaml: unmarshal errors:\n  {}", decoded.refusals.join("\n  ")));
     let mut duplicates = decoded.duplicates;

@@ -26,7 +26,10 @@ pub enum LineValue {
 }
 
 impl<'t, L> LineShape<'t, L> {
-    /// Reads the `content` of a line without its indentation, such as `- target: 80 # web`.
+    /// Finds the list dash, the key and the kind of value in one line of YAML. It needs no other line, so it works in a
+    /// file that doesn't parse.
+    ///
+    /// `content` is the line without its indentation, such as `- target: 80 # web`. `line` is only stored.
     pub fn of(line: L, indent: usize, content: &'t str) -> Self {
         let text = content.split(" #").next().unwrap_or(content).trim_end();
         let item = text.strip_prefix("- ").or((text == "-").then_some("")).map(str::trim_start);
@@ -43,6 +46,7 @@ impl<'t, L> LineShape<'t, L> {
             Some(_) => LineValue::Present,
         };
 
+        // The width of the dash with the spaces after it. A lone `-` counts as `- `.
         let dash = item.map_or(0, |it| (text.len() - it.len()).max("- ".len()));
         Self { line, indent, dash, key: entry.map(|(key, _)| key), value }
     }

@@ -319,26 +319,32 @@ pub fn slip_in_value(text: &str, span: Span, schema: Schema) -> Option<TypingSli
     Some(TypingSlip::new(span.source, text, slip, &edits))
 }
 
-/// Builds the document for a repaired input, with locations in the original input.
+/// Builds the document for a `text` with syntax errors from the `graph` of its repaired copy, with locations in `text`.
+///
+/// `end` says how parsing the copy ended. `early_aliases` are the aliases without an anchor before the first syntax
+/// error, which Docker reports first.
 fn repaired<'t>(
     source: SourceId,
     text: &'t str,
     repair: &'t SyntaxRecovery,
     end: &ParseEnd,
     mut graph: NodeGraph<'t>,
-    known: Vec<UnknownAlias<'t>>,
+    early_aliases: Vec<UnknownAlias<'t>>,
     repeated_keys: RepeatedKeys,
 ) -> Document {
     let errors = repair.faults.iter().map(|it| advice::explain(source, text, it)).collect();
+    // Edits that change the length of the text shift the offsets after them.
     if repair.patch.moves() {
         graph.relocate(|at| repair.patch.original(at as usize) as u32);
     }
+    // A repaired value may differ from what is written, so findings must not point at parts of it.
     graph.verify(text);
 
-    let count = known.len();
-    let last = known.last().map(|it| it.start);
-    graph.unknown.retain(|it| Some(it.start) > last);
-    graph.unknown.splice(..0, known);
+    // A repair may have removed early aliases. Restore them all, in place of those that the graph still has.
+    let count = early_aliases.len();
+    let last = early_aliases.last().map(|it| it.start);
+    graph.unknown.retain(|alias| last.is_none_or(|start| alias.start > start));
+    graph.unknown.splice(..0, early_aliases);
 
     let guessed =
         repair.guessed(text, end).into_iter().map(|it| Span::new(source, it.start, it.end));

@@ -6,7 +6,7 @@ use crate::value::number::format_float;
 use crate::value::quote::go_quote;
 use crate::yaml::node::{Entry, Map, Timestamp, Value};
 
-/// Formats a value like Go's `%#v`.
+/// Formats a YAML value like Go's `%#v`, which is how some of Docker's errors show it, as in `invalid map key: …`.
 pub(crate) fn of(value: &Value) -> String {
     match value {
         Value::Null => "interface {}(nil)".to_owned(),

@@ -18,8 +18,8 @@ pub enum Step {
     Alias { line: u32, column: u32 },
 }
 
-/// Lists the nodes of all documents up to the first error, and returns Docker's message for that
-/// error.
+/// Lists the nodes of all YAML documents up to the first error, and returns Docker's message for that error. Tests
+/// compare the result with that of go-yaml, Docker's parser.
 pub fn trace(text: &str) -> (Vec<Step>, Option<String>) {
     let is_json = false;
     let mut composer = Composer::new(text, OutlineExtent::Everything, is_json);
@@ -50,7 +50,8 @@ enum TraversalStep {
     Emit(Step),
 }
 
-/// Adds the steps of the tree below `root` in the order of the document, without recursion.
+/// Lists the tree below `root` as `steps` in the order of the document: one for each node, and one for the end of each
+/// list and mapping. It uses no recursion, so deep nesting can't overflow the stack.
 fn walk(graph: &NodeGraph, root: GraphNodeId, steps: &mut Vec<Step>) {
     let mut work = vec![TraversalStep::Visit(root)];
     while let Some(next) = work.pop() {

@@ -127,8 +127,9 @@ fn open_constraints(stacks: &[SimulatedStack], cluster: &Cluster) -> Vec<OpenCon
             if let Some(equality) = applicable.min_by_key(|(it, _)| !is_key_of_one_node(it)) {
                 users.entry(equality).or_default().push(key.clone());
             } else if is_pinned_by_unknown_label(spec, member) {
-                // A hostname stands in for the label. The service's key takes the place of the value, so that each such
-                // service gets a choice of its own.
+                // A single task with local data needs a label, but the labels of the nodes are unknown. Such a label
+                // selects one node, so a hostname stands in for it. The service's key takes the place of the value, so
+                // that each such service gets a choice of its own.
                 users.entry(("node.hostname", key)).or_default().push(key.clone());
             }
         }
@@ -165,28 +166,20 @@ fn choices(
     cluster: &Cluster,
     earlier: &[OpenConstraint],
 ) -> Vec<String> {
-    let mut nodes_by_choice: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-    for (index, node) in cluster.nodes.iter().enumerate() {
-        let choice = value_of(key, node).map(|it| format!("{key} == {it}"));
-        // Skip a value that the syntax of constraints does not allow.
-        if let Some(choice) = choice.filter(|it| constraint::read(it).is_ok()) {
-            nodes_by_choice.entry(choice).or_default().push(index);
-        }
-    }
-
     let running = cluster.tasks.iter().flatten().filter(|it| it.state == TaskState::Running);
     let own_tasks = running.filter(|task| specs.iter().any(|it| it.name == task.service.value));
     let occupied: BTreeSet<_> = own_tasks.filter_map(|it| it.node_index).collect();
     let known_constraints: Vec<_> = specs.iter().map(|it| constraints(it)).collect();
 
     let mut ranked = Vec::new();
-    for (choice, indexes) in nodes_by_choice {
+    for (choice, indexes) in nodes_by_constraint(key, cluster) {
         let ready: Vec<&Node> =
             indexes.iter().map(|it| &cluster.nodes[*it].value).filter(|it| it.is_ready()).collect();
         // The other constraints of some service rule out all ready nodes that have this value.
         let is_excluded = !known_constraints
             .iter()
             .all(|own| ready.iter().any(|node| own.iter().all(|it| it.matches(&node.facts()))));
+        // A value that selects a single node also fails if that node can't hold all the tasks.
         let is_hopeless = is_excluded || matches!(ready[..], [only] if is_too_small(only, specs));
         // If the services already run, the real value probably selects their current nodes.
         let is_elsewhere = !indexes.iter().any(|it| occupied.contains(it));
@@ -212,6 +205,20 @@ fn choices(
         ranked.into_iter().take(promising.max(1)).map(|(.., choice)| choice).collect();
     // If no node has the label, no value can match, so any will do.
     if choices.is_empty() { vec![format!("{key} == {ANY_VALUE}")] } else { choices }
+}
+
+/// Returns a constraint such as `node.labels.zone == a` for each value that `key` has on some node, with the indexes of
+/// the nodes that have this value.
+fn nodes_by_constraint(key: &str, cluster: &Cluster) -> BTreeMap<String, Vec<usize>> {
+    let mut nodes_by_choice: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+    for (index, node) in cluster.nodes.iter().enumerate() {
+        let choice = value_of(key, node).map(|it| format!("{key} == {it}"));
+        // Skip a value that the syntax of constraints does not allow.
+        if let Some(choice) = choice.filter(|it| constraint::read(it).is_ok()) {
+            nodes_by_choice.entry(choice).or_default().push(index);
+        }
+    }
+    nodes_by_choice
 }
 
 fn value_of<'a>(key: &str, node: &'a Node) -> Option<&'a String> {

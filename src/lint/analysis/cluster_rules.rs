@@ -78,24 +78,7 @@ pub(super) fn run(
     // happens to the others. Without an earlier state, this is `None` too.
     let partial_diff = if diff.is_none() { runner.diff_of_rest() } else { None };
     if let Some(diff) = diff.or(partial_diff.as_ref()) {
-        // The Git history shows which running values are newer than the files, and which were changed by hand.
-        let (histories, reverts) = super::history::search(prepared, diff, scope);
-        let added_later = super::history::added_beyond_head(&histories, diff);
-        let running = RunningHistory {
-            lost_image_variables: super::lost_defaults::find(prepared, diff, &reverts, sources),
-            emptied_secrets: super::emptied_secrets::find(prepared),
-            services: histories,
-            reverts,
-        };
-        let facts = ChangeFacts { running, ..change_facts(diff, stack, observer) };
-        found.change = Some(facts.into());
-        let deployment = StackOnCluster { diff: Some(diff), ..deployment };
-        runner.run(rules::checking(Subjects::CHANGES), deployment, view.as_ref(), found);
-        super::stopped_services::report(diff, scope.rules, found);
-        // A service that a later commit has added is no leftover, so no help may remove it.
-        for help in found.listed.iter_mut().flat_map(Finding::helps_mut) {
-            help.drop_removals(&added_later);
-        }
+        runner.check_changes(diff, observer, deployment, view.as_ref(), found);
     }
 
     // Whether tasks stay pending also depends on the other stacks, and on the order of the deploys.
@@ -221,6 +204,41 @@ impl Runner<'_> {
         }
     }
 
+    /// Runs the rules about the changes in `diff`, after gathering the facts that they need into `found.change`.
+    ///
+    /// `observer` supplies what the deploy changes beyond its specs, such as edits of mounted files. `view` gives the
+    /// rules the simulation of the swarm, if there is one.
+    fn check_changes(
+        &self,
+        diff: &Diff,
+        observer: Option<ChangeObserver>,
+        deployment: StackOnCluster,
+        view: Option<&View>,
+        found: &mut CollectedFindings,
+    ) {
+        let Self { prepared, sources, scope, .. } = *self;
+        // The Git history shows which running values are newer than the files, and which were changed by hand.
+        let (histories, reverts) = super::history::search(prepared, diff, scope);
+        let added_later = super::history::added_beyond_head(&histories, diff);
+        let running = RunningHistory {
+            lost_image_variables: super::lost_defaults::find(prepared, diff, &reverts, sources),
+            emptied_secrets: super::emptied_secrets::find(prepared),
+            services: histories,
+            reverts,
+        };
+        let facts = ChangeFacts { running, ..change_facts(diff, &prepared.stack, observer) };
+        found.change = Some(facts.into());
+
+        let deployment = StackOnCluster { diff: Some(diff), ..deployment };
+        self.run(rules::checking(Subjects::CHANGES), deployment, view, found);
+        super::stopped_services::report(diff, scope.rules, found);
+
+        // A service that a later commit has added is no leftover, so no help may remove it.
+        for help in found.listed.iter_mut().flat_map(Finding::helps_mut) {
+            help.drop_removals(&added_later);
+        }
+    }
+
     /// Compares the services that have no error with what runs, so that a typo in one service does not hide what
     /// happens to the others. Returns `None` if the running state is unknown.
     fn diff_of_rest(&self) -> Option<Diff<'_>> {
@@ -312,9 +330,11 @@ fn rests_on_inventory(finding: &Finding<Stated>, cluster: &Cluster) -> bool {
         && !holds_on_any_nodes
 }
 
-/// Names the stacks that compete for room with the service of a finding, if their order is not known.
+/// Adds a note to a `finding` about pending tasks that names its *rivals*: the other stacks that take up the room of
+/// its service, although they might be deployed after it.
 ///
-/// Each of them has the shortage if it is deployed last. Their findings get one cause, so that a report shows only one.
+/// Whichever of these stacks is deployed last has the shortage. Their findings get the same cause, so that a report
+/// shows only one.
 fn name_rivals(finding: &mut Finding<Stated>, in_swarm: &StackInSwarm, simulation: &Simulation) {
     let Some(key) = &finding.service else { return };
     let mut stacks = in_swarm.rivals_of(key, simulation);

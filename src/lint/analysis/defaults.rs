@@ -1,6 +1,6 @@
 //! Decides whether an error really depends on the default of a variable.
 //!
-//! `Example/web:${TAG:-latest}` is an invalid image for every tag, but `${OWNER:-Example}/web` is only
+//! `example/Web:${TAG:-latest}` is an invalid image for every tag, but `example/${APP:-Web}` is only
 //! invalid with its default. To tell them apart, the stack is analyzed again with the variables unknown.
 //! That analysis only reports what holds for every value.
 
@@ -21,8 +21,8 @@ use crate::rules::framework::finding::{Finding, Stated};
 /// Returns the spans of the `refusals` that are in a value with a default, but that Docker would make whatever the
 /// variable is set to.
 ///
-/// For example, `image: Example/web:${TAG:-latest}` is invalid for every tag. In contrast, `${OWNER:-Example}/web` is
-/// valid if the deploy sets `OWNER=example`.
+/// For example, `image: example/Web:${TAG:-latest}` has an upper-case name with every tag. In contrast,
+/// `example/${APP:-Web}` is valid if the deploy sets `APP=web`.
 pub(super) fn unavoidable_refusals(
     refusals: &[&StackProblem],
     stack_assumptions: &StackAssumptions,
@@ -56,6 +56,7 @@ pub(super) fn confirm_errors(
     sources: &Sources,
     context: &DeployContext,
 ) {
+    // A placeholder in an env file is like a default if a step of the deploy might fill it in.
     let is_default =
         |it: &Assumption| matches!(it, Assumption::Default { .. } | Assumption::NotFilledBy(_));
     let errors = findings.iter_mut().filter(|it| it.severity == Severity::Error);
@@ -88,8 +89,8 @@ pub(super) fn confirm_errors(
     }
 }
 
-/// Prepares the deploy again with unknown values for `variables`, and passes it to `inspect`. Returns an
-/// empty result if they are all unknown already.
+/// Prepares the deploy again with unknown values for `variables`, and passes it to `inspect`, which can then tell what
+/// does not depend on their values. Returns an empty result if they are all unknown already.
 pub(super) fn with_unknown_variables<T: Default>(
     variables: &BTreeSet<String>,
     sources: &Sources,
@@ -105,6 +106,7 @@ pub(super) fn with_unknown_variables<T: Default>(
     let environment = known.with_unknown_values(variables);
     let request = Request { environment: &environment, ..context.request };
     let mut sources = sources.clone();
+    // A stack that is already `loaded` has the known values filled in, so it can't be reused.
     let prepared =
         prepare(&mut sources, DeployContext { request, loaded: None, history: None, ..*context });
     inspect(&prepared, &sources)

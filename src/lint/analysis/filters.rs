@@ -38,7 +38,8 @@ pub(super) fn limit_syntax_errors(findings: &mut Vec<Finding<Stated>>, stack: &S
     }
 }
 
-/// Replaces the YAML errors of a file that has Git's conflict markers by one that names the unfinished merge.
+/// If a stack file has Git's conflict markers and doesn't parse, replaces all its findings by one that names the
+/// unfinished merge. They are about a mixture of two versions.
 pub(super) fn explain_merges(
     findings: &mut Vec<Finding<Stated>>,
     stack: &Stack,
@@ -49,6 +50,7 @@ pub(super) fn explain_merges(
             |it: &Finding<Stated>| it.span.source == source && it.rule == rules::id::YAML_SYNTAX;
         let Some(span) = super::conflicts::first_marker(source, sources) else { continue };
 
+        // The replacement is a YAML error, so it would be wrong for a file that parses despite its markers.
         if findings.iter().any(is_of_syntax) {
             findings.retain(|it| it.span.source != source);
             let message = "the file has an unresolved merge conflict";

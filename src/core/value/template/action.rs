@@ -101,6 +101,7 @@ fn words(template: &str, mut at: usize) -> (Vec<TemplateWord<'_>>, Option<&str>)
         }
 
         words.push(word);
+        // At the end of the template, the word just added is the error for the missing `}}`.
         if rest.is_empty() {
             return (words, None);
         }

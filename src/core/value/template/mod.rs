@@ -38,11 +38,12 @@ pub struct Placeholder {
     pub fields: Vec<Part>,
 }
 
-/// Returns the placeholders in `text`, such as `{{.Node.Hostname}}`, in order. It does not check that they are valid.
+/// Returns the placeholders in `text`, such as `{{.Node.Hostname}}`, in order, each with the fields that it reads. It
+/// does not check that they are valid.
 pub fn placeholders(text: &str) -> Vec<Placeholder> {
     let placeholder = |action: Action| {
-        // Group the words of a chain such as `.Node.ID`. One that starts with a variable or a parenthesis does not
-        // refer to the template's data.
+        // `.Node.ID` is two words, so group each word with the fields that follow it. `$x.ID` and `(…).ID` are grouped
+        // only so that the filter below drops their `.ID`, which is no field of the template's data.
         let chains = action.words.chunk_by(|left, right| {
             left.is_followed_by_field(right)
                 && matches!(

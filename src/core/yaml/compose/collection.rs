@@ -26,9 +26,9 @@ impl OpenCollection {
 impl Composer<'_> {
     /// Reads the entries of all open lists and mappings, until the outermost one is closed.
     ///
-    /// Each round asks the table in `grammar` what the next piece means for the innermost collection. A
-    /// nested collection is pushed on `self.open` instead of being read recursively, so deep nesting can't
-    /// overflow the stack.
+    /// Each round asks the table in `grammar` what the next token, or *piece*, means for the innermost collection. A
+    /// nested collection is pushed on `self.open` instead of being read recursively, so deep nesting can't overflow the
+    /// stack.
     pub(super) fn fill_collections(&mut self) -> ComposerResult<()> {
         // The last `-`, `?`, `:` or `,` that was passed, by which an omitted node is located.
         let mut punctuation = InputPosition::default();
@@ -55,6 +55,7 @@ impl Composer<'_> {
                         EmptyNodeLocation::AtLast => punctuation,
                         EmptyNodeLocation::AfterLast => punctuation.next(),
                         EmptyNodeLocation::AtNext => next.start,
+                        // go-yaml loses the next token here, which is why Docker refuses `[? ]`.
                         EmptyNodeLocation::SwallowsNext => {
                             self.walk.advance();
                             next.start.next()

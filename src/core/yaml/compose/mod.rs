@@ -61,8 +61,9 @@ fn first_document(text: &str, is_json: bool) -> (NodeGraph<'_>, ParseEnd) {
     // The `outline`, which is the list of tokens, can extend past an error in the grammar. What looks like a quote or
     // comment there may be anything, so if there is one, tokenize again, only as far as Docker had read at that `step`.
     if let Some(failure) = failure.as_ref().filter(|it| it.stage == GoYamlStage::Parser) {
-        let quote = outline.long_quote.map(|(start, _)| start as u32);
-        if quote.max(outline.comments.last().map(|it| it.start)) > Some(failure.at.at) {
+        let last_quote = outline.long_quote.map(|(start, _)| start as u32);
+        let last_comment = outline.comments.last().map(|it| it.start);
+        if last_quote.max(last_comment).is_some_and(|start| start > failure.at.at) {
             outline = YamlOutline::of(text, OutlineExtent::Step(step), is_json);
         }
     }

@@ -22,8 +22,8 @@ impl YamlDecoder<'_, '_> {
     /// Records the duplicate keys of the mapping `id`, such as two services called `web`. Returns the sorted IDs of
     /// the keys that repeat an earlier one.
     ///
-    /// There are two records: `found.duplicates` for our findings, and the lines of Docker's error, which `refuse`
-    /// adds. `route` has the aliases through which the mapping was reached.
+    /// There are two records: `found.duplicates` for our findings, and the lines of Docker's error. `route` has the
+    /// aliases through which the mapping was reached.
     pub(super) fn find_duplicates(
         &mut self,
         id: GraphNodeId,
@@ -55,7 +55,7 @@ impl YamlDecoder<'_, '_> {
 
         // Docker's message omits duplicates inside a mapping that has duplicates itself.
         if !route.is_muted && self.repeated_keys == RepeatedKeys::Rejected {
-            self.refuse(&groups);
+            self.add_docker_error_lines(&groups);
         }
         repeated
     }
@@ -128,8 +128,12 @@ impl YamlDecoder<'_, '_> {
         }
     }
 
-    /// Adds go-yaml's error lines, one for every pair of equal keys, sorted by the earlier key.
-    fn refuse(&mut self, groups: &[Vec<GraphNodeId>]) {
+    /// Adds the lines of Docker's error about duplicate keys to `found.refusals`. Each of the `groups` has the
+    /// occurrences of one key.
+    ///
+    /// Docker prints a line for every pair, sorted by the earlier key. Their number grows quadratically, so only
+    /// `MAX_REFUSALS` are kept for a file.
+    fn add_docker_error_lines(&mut self, groups: &[Vec<GraphNodeId>]) {
         let mut pairs: Vec<(GraphNodeId, GraphNodeId)> = groups
             .iter()
             .flat_map(|same| {

@@ -19,8 +19,8 @@ impl YamlDecoder<'_, '_> {
     pub(super) fn mapping(&mut self, id: GraphNodeId, size: usize, route: AliasPath) -> Map {
         let mut entries = Vec::with_capacity(size);
         let as_text = self.has_only_text_keys(id);
-        // `layer` adds the entries that are written in one mapping, if the closure accepts their key.
-        let route = self.layer(id, route, as_text, &mut entries, |_| true);
+        // The closure says which keys to add. All of the mapping's own keys count.
+        let route = self.add_written_entries(id, route, as_text, &mut entries, |_| true);
 
         let Some(merge) = self.merges.get(&id) else { return Map { entries } };
 
@@ -41,7 +41,7 @@ impl YamlDecoder<'_, '_> {
 
             let Some((id, route)) = self.reach_base(id, base, *route) else { continue };
             let is_new = |key: &Key| seen_keys.insert(identity(key));
-            let route = self.layer(id, route, as_text, &mut entries, is_new);
+            let route = self.add_written_entries(id, route, as_text, &mut entries, is_new);
             if let Some(nested) = self.merges.get(&id) {
                 pending.push((nested.bases.iter(), route));
             }
@@ -54,9 +54,11 @@ impl YamlDecoder<'_, '_> {
         self.graph.keys(id).all(|it| is_text(self.tag(it)))
     }
 
-    /// Adds the entries that are written in the mapping `id`, if their key `is_visible`. Returns the route
-    /// that continues inside it.
-    fn layer(
+    /// Adds the entries that are written in the mapping `id` itself, without those that it inherits through `<<`.
+    /// `is_visible` rejects a key that is already set, and `as_text` turns keys such as `80` into strings.
+    ///
+    /// `route` has the aliases that lead to the mapping. Returns the route to use for the mapping's content.
+    fn add_written_entries(
         &mut self,
         id: GraphNodeId,
         route: AliasPath,
@@ -66,9 +68,11 @@ impl YamlDecoder<'_, '_> {
     ) -> AliasPath {
         let graph = self.graph;
         let repeated = self.find_duplicates(id, route);
+        // Inside a mapping with duplicate keys, Docker reports no other error.
         let route = AliasPath { is_muted: route.is_muted || !repeated.is_empty(), ..route };
 
         let start = entries.len();
+        // The caller follows the merge key. A repeated key is joined to its first occurrence below.
         let is_entry = |key: GraphNodeId| {
             !is_merge_key(graph.node(key)) && repeated.binary_search(&key).is_err()
         };
@@ -110,8 +114,8 @@ impl YamlDecoder<'_, '_> {
         if self.graph.resolved(id) == id {
             return Some((id, route.deeper()));
         }
-        // `via` is where findings say that an entry was copied in, and should be the first alias on the route. If the
-        // route has passed none yet, `via` is still the `<<`. Clear it then, so that `jump` puts this alias there.
+        // `via` is where findings say that an entry was copied in. For `<<: *a`, that should be `*a` and not `<<`, so
+        // clear it for `jump` to fill. If the route has already passed an alias (`is_copy`), it stays as it is.
         let via = if route.is_copy() { route.via } else { None };
         let (target, route) = self.jump(id, AliasPath { via, ..route })?;
         self.charge_node(route);

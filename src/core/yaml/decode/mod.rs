@@ -117,6 +117,7 @@ impl YamlDecoder<'_, '_> {
                 }
                 Value::List(items)
             }
+            // Before version 28, Docker accepts repeated keys, and applies entries and merge keys from top to bottom.
             GraphNodeShape::Map { .. } if self.repeated_keys != RepeatedKeys::Rejected => {
                 Value::Map(self.mapping_in_order(id, route))
             }

@@ -33,6 +33,7 @@ fn parts(key: &str) -> impl Iterator<Item = Part> {
         // As in Go, a number that is too long wraps around.
         let append =
             |sum: i64, digit: u8| sum.wrapping_mul(10).wrapping_add(i64::from(digit - b'0'));
+        // A letter sorts before a symbol if it follows a digit, and after it elsewhere, so there are two variants.
         let part = match (first.is_alphabetic(), follows_number) {
             (true, true) => Part::LetterAfterNumber(first),
             (true, false) => Part::Letter(first),

@@ -79,7 +79,8 @@ fn block(value: &str, indent: usize, out: &mut String) {
     if !value.starts_with(BREAKS) {
         out.push('\n');
     }
-    lines(text, indent, true, out);
+    let indents_first_line = true;
+    lines(text, indent, indents_first_line, out);
 }
 
 /// Writes a string with each line indented that is not empty. The first line is indented only if

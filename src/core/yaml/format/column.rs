@@ -171,10 +171,12 @@ impl Columns<'_> {
         }
     }
 
-    /// Tracks open brackets, and moves the continuation lines of a scalar with the enclosing block.
+    /// Prepares the lines after the token `piece` for reindenting. It counts the open brackets, and moves the
+    /// continuation lines of a scalar with the enclosing block.
     fn track_brackets_and_scalars(&mut self, piece: &YamlPiece) {
         match piece.kind {
             YamlPieceKind::OpenList | YamlPieceKind::OpenMap => {
+                // All lines inside brackets move as far as the line with the outermost opening one.
                 if self.brackets == 0 {
                     let line = self.lines.get(piece.start.line as usize);
                     self.bracket_shift = line.map_or(0, |it| it.shift);

@@ -41,6 +41,7 @@ pub(super) fn last_line(piece: &YamlPiece, lines: &[DocumentLine]) -> usize {
 pub(super) fn lines(text: &str) -> Vec<DocumentLine> {
     let bytes = text.as_bytes();
     let mut found = Vec::new();
+    // A byte order mark is no part of the first line.
     let mut start = text.len() - text.trim_start_matches('\u{feff}').len();
     while start < bytes.len() {
         let mut end = start;

@@ -69,8 +69,9 @@ pub fn apply(text: &str, changes: &[Change]) -> String {
 /// Returns the whitespace edits that format the lines touched by the byte `range`, sorted by position. Returns `None`
 /// if the text can't be split into tokens, or has no such lines.
 fn changes(text: &str, range: Range<usize>) -> Option<Vec<Change>> {
+    let is_json = false;
     let YamlOutline { pieces, comments, failure: None, .. } =
-        YamlOutline::of(text, OutlineExtent::Everything, false)
+        YamlOutline::of(text, OutlineExtent::Everything, is_json)
     else {
         return None;
     };

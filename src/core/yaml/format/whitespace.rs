@@ -35,20 +35,21 @@ fn comment_shift(lines: &[DocumentLine], at: usize, below: Option<usize>) -> isi
 pub(super) fn tidy(text: &str, lines: &[&DocumentLine], changes: &mut Vec<Change>) {
     for line in lines {
         let content = text.get(line.start..line.end).unwrap_or_default();
-        let is_empty = content.trim_end_matches([' ', '\t']).is_empty();
-        // An `Inner` line continues a scalar, such as a `|` block. Its whitespace can be part of the value, so it moves
-        // even if it has nothing else, and only its spaces count as indentation.
-        let has_content =
-            if line.role == LineRole::Inner { !content.is_empty() } else { !is_empty };
-        if line.shift != 0 && has_content {
-            let spaces = content.len() - content.trim_start_matches(' ').len();
-            let old = if line.role == LineRole::Inner { spaces } else { line.indent };
+        let is_blank = content.trim_end_matches([' ', '\t']).is_empty();
+        let (must_move, old) = if line.role == LineRole::Inner {
+            // The line continues a scalar, such as a `|` block. Its whitespace can be part of the value, so it moves
+            // even if it has nothing else, and only its spaces count as indentation.
+            (!content.is_empty(), content.len() - content.trim_start_matches(' ').len())
+        } else {
+            (!is_blank, line.indent)
+        };
+        if line.shift != 0 && must_move {
             let new = old.saturating_add_signed(line.shift);
             changes.push(Change { range: line.start..line.start + old, new: " ".repeat(new) });
         }
 
-        // `is_open` means that the end of the line is inside a scalar. Empty lines are handled below.
-        if !line.is_open && !is_empty {
+        // `is_open` means that the end of the line is inside a scalar. Blank lines are handled below.
+        if !line.is_open && !is_blank {
             let end = line.start + content.trim_end_matches([' ', '\t']).len();
             changes.push(Change { range: end..line.end, new: String::new() });
         }

@@ -54,8 +54,8 @@ pub(in crate::yaml) fn body<'t>(
     header: &Header,
     margin: usize,
 ) -> ParseResult<(usize, PieceDetail<'t>)> {
-    // A digit, as in `|2`, counts from the column of the enclosing block. Without one, the first lines set
-    // the indentation.
+    // A digit, as in `|2`, counts from the column of the enclosing block, which is one less than `margin`. Without a
+    // digit, the first lines set the indentation, which is at least one space even outside any block.
     let column = match header.indentation {
         Some(given) => margin.saturating_sub(1) + given,
         None => leading_indentation(cursor.clone()).max(margin).max(1),
@@ -67,6 +67,7 @@ pub(in crate::yaml) fn body<'t>(
     let mut end = header.end;
 
     loop {
+        // On the line that sets the indentation, a tab after the spaces counts as indentation, and is an error.
         let sets_column = text_start.is_none() && header.indentation.is_none();
         match Line::enter(cursor, column, sets_column) {
             Line::Outside => break,

@@ -67,16 +67,19 @@ pub(in crate::yaml) fn read<'t>(
     Ok(Plain { end, detail, ends_line })
 }
 
-/// Returns the number of bytes on this line that belong to the scalar, with trailing whitespace.
+/// Returns the number of bytes from the cursor that belong to a scalar without quotes on this line, with trailing
+/// whitespace.
 #[inline]
 fn width_on_line(cursor: &InputCursor, in_brackets: bool) -> usize {
     let rest = cursor.rest();
     let ends = |at: usize| match rest[at] {
+        // `nginx:1.27` and `a#b` are single values: `:` needs whitespace after it to end one, and `#` before it.
         b':' => cursor.is_blank_or_end(at + 1),
         b'#' => at == 0 || is_blank(rest[at - 1]),
         b',' | b'?' | b'[' | b']' | b'{' | b'}' => in_brackets,
         _ => cursor.break_width(at) > 0,
     };
+    // For speed, skip to the next byte that can end the scalar at all, and test only that one.
     let mut from = 0;
     while let Some(skipped) = rest[from..].iter().position(|&it| MAY_END[usize::from(it)]) {
         if ends(from + skipped) {

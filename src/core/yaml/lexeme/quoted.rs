@@ -55,10 +55,12 @@ pub(in crate::yaml) fn read<'t>(
         let is_closed = cursor.byte() == quote && (quote == b'"' || cursor.peek(1) != quote);
         if is_closed {
             cursor.advance(1);
+            // A single run means that there was no escape or line break.
             let has_several_runs = from > inside;
             return Ok(has_several_runs.then(|| PieceDetail::Text((value + run).into(), None)));
         }
 
+        // YAML drops the whitespace at the end of a line, even in quotes.
         value.push_str(if cursor.is_break() { run.trim_end_matches([' ', '\t']) } else { run });
         match cursor.byte() {
             b'\'' => {

@@ -45,15 +45,15 @@ impl Outliner<'_> {
 
     /// Reads the comment that follows the token `piece` on its line, with the spaces and tabs before it.
     ///
-    /// Docker refuses a tab wherever a block could start, except before such a comment. The tokens that take no comment
-    /// here leave it to `skip_gap`, which applies that rule.
+    /// `skip_gap` would skip the comment anyway, but would refuse a tab before it wherever a block could start. Docker
+    /// accepts such a tab after most tokens, and reading the comment here imitates that.
     #[inline]
     pub(super) fn trailing_comment(&mut self, piece: &YamlPiece) {
         let takes_comment = match piece.kind {
             // Reading a plain scalar skips the whitespace after it. `is_fresh` means that this has reached a new line.
             YamlPieceKind::Scalar(ScalarStyle::Plain) => !self.is_fresh,
-            // Block scalars and directives have read their own comment. For `-`, `---` and `...`, Docker makes no
-            // exception.
+            // Block scalars and directives have read their own comment. After `-`, `---` and `...`, Docker treats a tab
+            // before a comment like any other.
             YamlPieceKind::Scalar(ScalarStyle::Literal | ScalarStyle::Folded)
             | YamlPieceKind::Dash
             | YamlPieceKind::Directive

@@ -95,6 +95,7 @@ impl<'t> Outliner<'t> {
                     YamlPieceKind::Directive | YamlPieceKind::Dashes | YamlPieceKind::Dots
                 );
             if ends_document && extent == OutlineExtent::FirstDocument {
+                // Steps count from 0, so this is the step of the piece just read.
                 let last_step = self.outline.pieces.len() + self.marks - 1;
                 extent = OutlineExtent::Step(last_step);
             }
@@ -148,6 +149,7 @@ impl<'t> Outliner<'t> {
     /// The key can be the tokens just before the `cursor`, or can include a bracket that is still open, like `&a` in
     /// `&a [b`.
     fn outermost_awaited_key(&self, read: &[YamlPiece], cursor: InputPosition) -> Option<usize> {
+        // Finds the start of a key that ends before the token `end`. Docker doesn't wait at one such as `{}`.
         let awaited_before =
             |end| self.key_before(end, cursor).filter(|&key| is_awaited(&read[key..]));
         let mut outermost = awaited_before(read.len());

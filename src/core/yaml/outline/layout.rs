@@ -31,10 +31,8 @@ impl Outliner<'_> {
     /// Checks that the token `piece` may stand at the cursor, and records its effect on the layout. For example, a
     /// colon makes the tokens before it a key, and a dash may open a block.
     ///
-    /// `entry` handles a token that starts an entry itself, such as `-`. It fails with the given problem if none may
-    /// start here, and returns whether it is outside brackets. A *phrase* is a run of tokens that could together be a
-    /// key, such as `&a name`. `end_phrase` is called for a token that can't continue one, and fails if a key still
-    /// lacks its colon.
+    /// A *phrase* is a run of tokens that could together be a key, such as `&a name`. `end_phrase` is called for a
+    /// token that can't continue one, and fails if a key still lacks its colon.
     #[inline]
     pub(super) fn place(&mut self, piece: &mut YamlPiece) -> ParseResult<()> {
         // Each arm yields `is_fresh`: whether a key or a list item may start right after this token, as in `- a: b`.
@@ -43,11 +41,12 @@ impl Outliner<'_> {
                 // No entry can start right after `key:`, which is why `a: b: c` is an error. A colon without
                 // a key, as on the line after `? key`, starts an entry itself.
                 let has_key = self.mark_key(piece)?;
-                !has_key && self.entry(piece, GoYamlProblem::NoValueHere)?
+                !has_key && self.start_entry(piece, GoYamlProblem::NoValueHere)?
             }
-            YamlPieceKind::Question => self.entry(piece, GoYamlProblem::NoKeyHere)?,
+            // `start_entry` fails with the given problem if no entry may start here, and returns `false` in brackets.
+            YamlPieceKind::Question => self.start_entry(piece, GoYamlProblem::NoKeyHere)?,
             YamlPieceKind::Dash => {
-                self.entry(piece, GoYamlProblem::NoListHere)?;
+                self.start_entry(piece, GoYamlProblem::NoListHere)?;
                 true
             }
             YamlPieceKind::Comma => {
@@ -113,7 +112,11 @@ impl Outliner<'_> {
     }
 
     /// Places a `-`, a `?` or a `:` without a key. Returns whether it is outside brackets.
-    fn entry(&mut self, piece: &mut YamlPiece, misplaced: GoYamlProblem) -> ParseResult<bool> {
+    fn start_entry(
+        &mut self,
+        piece: &mut YamlPiece,
+        misplaced: GoYamlProblem,
+    ) -> ParseResult<bool> {
         if !self.brackets.is_empty() {
             return Ok(false);
         }
@@ -175,6 +178,7 @@ impl Outliner<'_> {
             let key = &mut self.outline.pieces[index];
             key.is_key = true;
             key.opens_block = opens_block;
+            // Docker's parser has an extra token for the start of a key, and `marks` counts such tokens.
             self.marks += 1;
         }
 

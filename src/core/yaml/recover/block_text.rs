@@ -123,6 +123,7 @@ impl<'t> TextBlock<'t> {
     /// Returns the `|` or `>` block that ends directly above `line`. Its text can itself be YAML with such blocks, so
     /// the outermost one counts.
     fn above(line: RecoveryLine<'t>) -> Option<Self> {
+        // The outermost header so far, as the column of its key or dash and the number of lines below it.
         let mut start = None;
         let mut passed = Vec::new();
         let mut least_indent = usize::MAX;

@@ -39,9 +39,9 @@ pub(super) struct Candidates {
 /// Lists the edits that might get the parser past `failure`, least destructive first. `best_repair` tries
 /// them.
 ///
-/// `likely` repairs close a quote or bracket, `gentle` ones change a few lines, and `drastic` ones drop whole
-/// blocks. `beyond` and `next_line` are the offsets that parsing must pass for a `likely` repair to be accepted,
-/// and for a `gentle` one with a known cause to be preferred.
+/// `likely` repairs close a quote or bracket, `slips` correct a dash, colon or space, `gentle` ones change a few lines,
+/// and `drastic` ones drop whole blocks. `beyond` and `next_line` are the offsets that parsing must pass for a `likely`
+/// repair to be accepted, and for a `gentle` one with a known cause to be preferred.
 pub(super) fn candidates(text: &str, failure: &GoYamlError, end: &ParseEnd) -> Candidates {
     let at = (failure.at.at as usize).min(text.len());
     // The character itself is the mistake, so no other line is suspected.

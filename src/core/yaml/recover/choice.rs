@@ -69,6 +69,7 @@ impl<'s> SlipSearch<'s> {
         let mut working = Vec::new();
         for slip in slips {
             let outcome = self.outcome_in(&window, &slip.edits)?;
+            // Getting past the failure is not enough, because almost any line parses with a dash before it.
             if outcome.progress > failure.place() && is_confirmed(text, &slip, &outcome) {
                 working.push((slip, outcome));
             }
@@ -77,8 +78,8 @@ impl<'s> SlipSearch<'s> {
 
         for rival in rivals {
             let other = self.outcome_in(&window, &rival.edits)?;
-            // A lower rank is better. The odds, which come from the look of the line, break ties, and a rival gets the
-            // worst.
+            // A lower rank is better. If both parse and fit equally well, the slip wins unless the look of its line
+            // gives it low odds.
             if other.rank(Odds::Low) <= outcome.rank(best.odds) {
                 return None;
             }

@@ -310,7 +310,9 @@ struct Attempt {
 /// Each candidate is tried by parsing again, and its `progress` is the offset that parsing then reaches. The order of
 /// preference is: returning a line to its block of text, closing a quote or bracket (`likely`), a slip that the schema
 /// confirms, a small edit with a known cause, any small edit (`gentle`), and dropping whole blocks (`drastic`). A known
-/// cause is preferred because it gives the user a precise message. `effort` is the number of bytes that attempts may still parse.
+/// cause is preferred because it gives the user a precise message.
+///
+/// `effort` is the number of bytes that attempts may still parse.
 fn best_repair(
     text: &str,
     failure: &GoYamlError,

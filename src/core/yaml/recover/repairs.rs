@@ -73,6 +73,8 @@ struct Unclosed {
 }
 
 impl Unclosed {
+    /// Finds the quote and the brackets that `line` leaves open, as in `command: ["a", "b`, so that a repair can close
+    /// them. Earlier lines are ignored.
     fn on(line: &RecoveryLine) -> Self {
         let mut open = Vec::new();
         let mut quote = None;
@@ -80,15 +82,18 @@ impl Unclosed {
         let mut text = line.text();
         for (at, byte) in line.text().bytes().enumerate() {
             match (quote, byte) {
+                // A backslash escapes the closing quote only in double quotes.
                 (Some((sign, _)), _) if sign == byte && !(sign == b'"' && before == b'\\') => {
                     quote = None;
                 }
+                // The apostrophe in `it's` opens no quote.
                 (None, b'"' | b'\'') if !before.is_ascii_alphanumeric() => quote = Some((byte, at)),
                 (None, b'[') => open.push((']', at)),
                 (None, b'{') => open.push(('}', at)),
                 (None, b']' | b'}') => {
                     open.pop();
                 }
+                // The rest of the line is a comment.
                 (None, b'#') if is_blank(before) => {
                     text = &text[..at];
                     break;
@@ -170,11 +175,14 @@ pub(super) fn close_bracket(
     repairs
 }
 
-/// Quotes the whole item in brackets that has an unparsable character at `at`, such as `node.hostname == ${NODE}`. The
-/// later items of its line get quotes too if they have a variable.
+/// Proposes quotes for the item in brackets that has an unparsable character at `at`. An example is
+/// `[node.hostname == ${NODE}]`, where YAML takes the `{` for the start of a mapping.
+///
+/// The later items of the line get quotes too if they have such a variable, because they would fail in the same way.
 pub(super) fn quote_items(text: &str, at: usize) -> Option<RepairCandidate> {
     let line = RecoveryLine::at(text, at);
     let before = text.get(line.content()..at)?;
+    // The item starts after the nearest comma, opening bracket or key before the character.
     let after_sign = before.rfind([',', '[', '{']).map(|it| it + 1);
     let after_key = before.rfind(": ").map(|it| it + 2);
     let start = line.content() + after_sign.max(after_key).unwrap_or(0);
@@ -201,9 +209,11 @@ fn items_from(text: &str, bytes: Range<usize>) -> impl Iterator<Item = Range<usi
     })
 }
 
-/// Returns the length of the item at the start of `text`. A comma in quotes or in a variable does not end it.
+/// Returns the length of the item at the start of `text`, which is the rest of a collection in brackets. It ends at a
+/// comma, a closing bracket or a comment, unless that is in its quotes or in a variable such as `${A:-x,y}`.
 fn item_length(text: &str) -> usize {
     let quote = text.chars().next().filter(|it| matches!(it, '"' | '\''));
+    // The length of a quoted start includes both quotes.
     let quoted_length = quote.and_then(|it| text[1..].find(it)).map_or(0, |it| it + 2);
 
     let mut depth = 0_usize;
@@ -248,7 +258,8 @@ pub(super) fn quote_value(line: &RecoveryLine) -> Option<RepairCandidate> {
 }
 
 /// Proposes a repair for a line with a single word, such as `ports`, that is probably a key without its colon. If lines
-/// are nested under it, the repair adds the colon. Otherwise, it blanks the word so that parsing can continue.
+/// are nested under it, the repair adds the colon. If none are, but the word stands where a key belongs, the repair
+/// blanks it so that parsing can continue.
 pub(super) fn add_colon(line: &RecoveryLine) -> Option<RepairCandidate> {
     let word = line.text().trim();
     let start = line.content();

@@ -21,7 +21,8 @@ pub(super) fn parse(text: &str) -> Option<Value> {
     integer(plain).or_else(|| float(plain)).or_else(|| integer_with_sign_after_prefix(plain))
 }
 
-/// Parses decimal, `0x`, `0b` and `0o` integers, and octal ones with a leading zero.
+/// Parses an integer as go-yaml does: decimal, with `0x`, `0b` or `0o`, or octal with a leading zero. Returns `None` if
+/// it has another form, or is out of range.
 fn integer(text: &str) -> Option<Value> {
     let (negative, signed, digits) = match text.as_bytes().first()? {
         b'-' => (true, true, &text[1..]),
@@ -39,6 +40,7 @@ fn integer(text: &str) -> Option<Value> {
     let value = magnitude(digits, radix)?;
     match i64::try_from(value) {
         Ok(value) => Some(Value::Int(if negative { -value } else { value })),
+        // `i64::MIN` is the only `i64` whose magnitude, 2^63, is not one itself.
         Err(_) if negative => (value == 1 << 63).then_some(Value::Int(i64::MIN)),
         // A number with an explicit sign must fit in an `i64`.
         Err(_) => (!signed).then_some(Value::Uint(value)),

@@ -26,7 +26,8 @@ fn deep_nesting_does_not_overflow_the_stack() {
             let error = docker(&opener.repeat(100_000));
             assert_eq!(error.as_deref(), Some("yaml: exceeded max depth of 10000"), "{opener}");
         }
-        // Docker accepts these. This parser truncates the tree and reports its own limit.
+        // Docker accepts these. This parser truncates the tree and reports its own limit, for which Docker's message is
+        // empty.
         assert_eq!(docker(&brackets(9_999)).as_deref(), Some(""));
         let pairs = format!("{}{}", "[a: ".repeat(9_999), "]".repeat(9_999));
         assert_eq!(docker(&pairs).as_deref(), Some(""));
@@ -39,6 +40,7 @@ fn deep_nesting_does_not_overflow_the_stack() {
         }
         assert_eq!(docker(&blocks).as_deref(), Some(""));
 
+        // Aliases add levels too, although each line has only one.
         let mut chain = "a0: &a0 [x]\n".to_owned();
         for at in 1..20_000 {
             let _ = writeln!(chain, "a{at}: &a{at} [*a{}]", at - 1);
