@@ -32,7 +32,8 @@ pub use swarm_plan_lint::rules::{BUILT_IN, GONE, GUESSING, lookup};
 pub use swarm_plan_project::repository::discovery::{Project, Tree, find as find_stacks};
 pub use swarm_plan_project::repository::disk::walk::files as walk_files;
 
-/// Runs the rules on one `problem` of the loader, and returns their findings.
+/// Lets a test see how the rules report one `problem` that loading a stack can find, such as an unknown key. Returns
+/// the findings with the severities that they have without settings.
 pub fn findings_of_problem(problem: &StackProblem, sources: &Sources) -> Vec<Finding> {
     let mut stack = Stack::default();
     stack.problems.push(problem.clone());
@@ -48,7 +49,8 @@ pub fn findings_of_problem(problem: &StackProblem, sources: &Sources) -> Vec<Fin
     }
     let decided = findings.listed.into_iter().map(|finding| {
         let rule = lookup(finding.rule);
-        assumption::decide(finding, rule, |_, level| Some(level)).0
+        let (finding, _visibility) = assumption::decide(finding, rule, |_, level| Some(level));
+        finding
     });
     decided.collect()
 }

@@ -22,7 +22,8 @@ use crate::review::text::join_at_most;
 /// The most stacks that a message names.
 const MAX_NAMED: usize = 8;
 
-/// Like [`all`], but fails unless exactly one stack is selected.
+/// Returns the stack that the arguments select, for a command that works on a single one. Fails if they select none or
+/// several.
 pub(super) fn one(
     words: &[PathBuf],
     args: &StackArgs,
@@ -31,6 +32,7 @@ pub(super) fn one(
     let mut deploys = distinct(all(words, args, projects)?)?;
     if deploys.len() > 1 {
         let names: Vec<_> = deploys.iter().map(|it| shell::word(&it.label())).collect();
+        // `-s` takes only a name. A stack with a qualifier, as in `shop (prod)`, needs its whole label.
         let how = if deploys.iter().all(|it| it.source.qualifier.is_none()) {
             "with `-s`"
         } else {
@@ -82,7 +84,7 @@ pub(super) fn all(
     Ok(environments::on_connected_swarm(deploys, projects))
 }
 
-/// Returns the stacks of some files, names and directories. The stack of a file hides others of the same name.
+/// Returns the stacks that the positional arguments select. Each of the `words` is a file, a stack name or a directory.
 fn of_words(
     words: &[PathBuf],
     args: &StackArgs,
@@ -97,6 +99,7 @@ fn of_words(
         }
     }
 
+    // A directory can have several stacks of one name. A file argument chooses among them, as in `plan . prod.yml`.
     let taken_names: Vec<String> = deploys.iter().map(StackDeploy::stack_name).collect();
     for word in others {
         let found = of_name_or_directory(word, args, projects)?;
@@ -105,6 +108,7 @@ fn of_words(
         }
     }
 
+    // Stacks that the user selects together and that share an external network probably run on one swarm.
     if words.len() > 1 {
         for deploy in &mut deploys {
             deploy.options.is_named_with_others = true;
@@ -269,11 +273,14 @@ fn of_name_or_directory(
     Ok(found)
 }
 
-/// Returns the stacks below an absolute directory, for the option `-s` with this `name`.
+/// Returns the stacks below an absolute directory. If `-s` gives a `name`, returns only the first of these groups that
+/// is not empty:
 ///
-/// The option chooses the stacks of that name. If there are none, it names stacks whose names are only guessed: those
-/// in a folder of that name, or else those that are named after their folders. Fails if it chooses none, although the
-/// directory has stacks.
+/// - the stacks of that name
+/// - the stacks whose names are only guessed, and that are in a folder of that name
+/// - the stacks without a name, which `-s` can then give them
+///
+/// Fails if all three are empty, although the directory has stacks.
 pub(super) fn below_directory(
     directory: &Path,
     name: Option<&str>,
@@ -407,9 +414,14 @@ pub(super) fn of_files(
         let mut given = args.env_files.iter().map(|it| project.relative(&deploy::full_path(it)));
         connection.is_some() && given.any(|it| stack.env_files.contains(&it))
     };
+    // Prefer the stack that `-s` names. If there is a running swarm, next prefer one that loads a file of `--env-file`,
+    // and then one that is deployed to that swarm. `false` sorts first.
     let best = with_same_files.iter().copied().min_by_key(|it| {
         (args.name.is_none() || it.name != args.name, !has_given_env_file(it), !is_connected(it))
     });
+
+    // If neither the running swarm nor `--env-file` shows which environment is meant, `best` is only a guess. Collect
+    // the other environments of that stack, because the swarm may have their values instead.
     let undecided =
         best.filter(|it| connection.is_some() && !is_connected(it) && args.env_files.is_empty());
     let namesakes = with_same_files.iter().filter(|it| {
@@ -418,7 +430,8 @@ pub(super) fn of_files(
     let namesakes = namesakes.map(|it| StackDeploy::found(project, it, None));
     let other_environments =
         namesakes.filter(|it| it.environment_name().is_some()).map(|it| it.source).collect();
-    // `-c` gives the files straight to Docker.
+
+    // `-c` gives the files straight to Docker, so ignore a stack that is only guessed to pass through Compose.
     let known = best.filter(|it| !project.is_compose_guessed(it));
     let known_index = known.and_then(|it| project.index_of(it));
     let mut deploy = match known_index {

@@ -34,7 +34,8 @@ pub(super) fn run(
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
     let text = match args.shell {
-        // clap_complete escapes a hyphen in the name inconsistently in the labels of its `case`.
+        // clap_complete escapes the hyphen of `swarm-plan` inconsistently in the labels of its `case`. So generate the
+        // script for `swarm_plan`, and put the real name into the lines that register it.
         Shell::Bash => {
             script(Shell::Bash, PLAIN, all).replace(&format!(" {PLAIN}\n"), &format!(" {NAME}\n"))
         }
@@ -79,7 +80,8 @@ fn with_rule_names(command: Command) -> Command {
     })
 }
 
-/// Returns the command line without hidden commands, and with the names of rules and schemas.
+/// Returns the definition of the command line from which completions are generated. It lacks the hidden commands, and
+/// lists the names of rules and schemas as possible values, so that the shell completes them.
 fn offered(all: &Command) -> Command {
     let commands =
         all.get_subcommands().filter(|it| !it.is_hide_set()).cloned().map(with_rule_names);

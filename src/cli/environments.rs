@@ -9,7 +9,10 @@ use crate::cli::project::OpenProjects;
 use crate::cli::terminal::complain;
 use crate::review::text::{join_abbreviated, join_abbreviated_with_or};
 
-/// Returns those of the `chosen` deploys that are compared with the running swarm. Without one, it returns them all.
+/// Narrows the `chosen` deploys to those that should be compared with the running swarm. Without one, returns them all.
+///
+/// For example, if both environments of `shop` are chosen and the manager is that of staging, production is left out.
+/// Warns if a remaining deploy belongs on another swarm, or if the user should choose an environment.
 pub(super) fn on_connected_swarm(
     chosen: Vec<StackDeploy>,
     projects: &mut OpenProjects,

@@ -132,6 +132,7 @@ fn paragraph(lead: &str, text: &str, width: usize, out: &mut dyn WriteColor) -> 
     writeln!(out, "  {lead:<6}{}", wrap_to(text, 8, 8, width))
 }
 
+/// Prints the explanations that were `found` for `explain --format json`.
 fn json(found: &[ExplanationMatch], out: &mut dyn WriteColor) -> io::Result<()> {
     let rows = found.iter().map(|ExplanationMatch { explanation, causes, other_rules, .. }| Row {
         text: &explanation.text,

@@ -63,6 +63,7 @@ pub(super) fn run(
         ));
     }
 
+    // An export is meant to be committed, so it must not have values from the env files that Git ignores.
     if !args.show_secrets {
         exporter.withhold(ignored_text(global));
     }
@@ -76,6 +77,7 @@ pub(super) fn run(
 
     let files: Vec<_> =
         paths(directory, &stacks).into_iter().zip(stacks.iter().map(|it| export(it))).collect();
+    // Check all paths first, so that a refusal leaves nothing half written.
     for (path, text) in &files {
         overwrite::check(path, Output::Export { text, is_forced: args.force })?;
     }

@@ -287,7 +287,7 @@ impl Trial {
         for (file, least_size) in files.filter(|(it, _)| !it.place.is_unset()) {
             let path = full_path(&Path::new(&stack.working_dir).join(&file.value));
             let is_usable = path.metadata().is_ok_and(|it| it.len() >= least_size);
-            // Such a file is already taken to exist only where the stack is deployed.
+            // `files_elsewhere` has the files that are already known to exist only where the stack is deployed.
             let is_elsewhere = path.to_str().is_none_or(|it| stack.files_elsewhere.contains(it));
             if typos.contains(&file.span()) {
                 misspelled.insert(path);
@@ -295,6 +295,7 @@ impl Trial {
                 absent.insert(path);
             }
         }
+        // A path can be used in several places, and stays out if any of them is reported as a typo.
         &absent - &misspelled
     }
 }

@@ -138,6 +138,7 @@ impl Draft {
             return self.add_key(key, items.iter().collect(), assumption);
         };
         layout::extend_list(list, &items);
+        // `new_keys` records what this run adds, so that `add` can print only that.
         if let Some(new) = self.new_keys.iter_mut().find(|it| it.name == key) {
             layout::extend_list(&mut new.value, &items);
         } else {

@@ -67,7 +67,8 @@ impl WantedStack<'_> {
         self.env_files.is_empty() || own.is_empty() || own == self.env_files || gone.has_any(&own)
     }
 
-    /// Replaces the stack files in the `draft` of an `entry` with those of this stack, and also its env files if one is gone.
+    /// Replaces the stack files in the `draft` of an `entry` with those of this stack, and also its env files if one is
+    /// gone.
     fn with_own_paths(
         &self,
         mut draft: Draft,
@@ -88,8 +89,8 @@ impl WantedStack<'_> {
         Ok(draft)
     }
 
-    /// Whether Docker rejects an `entry` for lacking what the further files of this stack supply. `old` and `new` are its
-    /// drafts without and with them.
+    /// Whether Docker rejects an `entry` for lacking what the further files of this stack supply. `old` and `new` are
+    /// its drafts without and with them.
     fn completes(
         &self,
         entry: SettingsEntry,
@@ -102,8 +103,8 @@ impl WantedStack<'_> {
                 .is_ok_and(|old| try_with(new, global).is_ok_and(|new| old.lacks_part_of(&new)))
     }
 
-    /// Returns a sentence for each of the `entries` with the name or the files of this stack, except that of the `draft`.
-    /// It offers to delete an entry, unless that is for another environment.
+    /// Returns a sentence for each of the `entries` with the name or the files of this stack, except that of the
+    /// `draft`. It offers to delete an entry, unless that is for another environment.
     pub(super) fn remaining(&self, entries: &[SettingsEntry], draft: &Draft) -> Vec<String> {
         let others = entries.iter().filter(|it| it.index != draft.index);
         let related = others.filter(|it| it.name() == self.name || it.files() == self.files);

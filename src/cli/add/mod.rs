@@ -1,7 +1,7 @@
 //! `swarm-plan add`: lists a stack in `swarm-plan.toml`, from the arguments of its `docker stack deploy`.
 //!
-//! `existing` chooses the entry, `draft` edits it, `trial` checks the stack with it, and `candidates` chooses the further
-//! settings that the stack needs.
+//! `existing` chooses the entry, `draft` edits it, `trial` checks the stack with it, and `candidates` chooses the
+//! further settings that the stack needs.
 
 mod candidates;
 mod draft;
@@ -218,7 +218,9 @@ fn print_changes(draft: &Draft, args: &Arguments, terminal: &mut Terminal) -> Re
     print_excerpt(&heading, &draft.additions(), terminal)
 }
 
-/// Returns the sentences about what is left to do. `overruled` are the keys whose options had no effect.
+/// Returns the sentences that `add` prints after the new settings: what else the edit affects, and what to do next.
+///
+/// `overruled` are the keys whose options had no effect, because the entry already has another value.
 fn advice(
     completed: &Completed,
     overruled: &[&str],
@@ -241,6 +243,7 @@ fn advice(
     let mut sentences: Vec<_> = overruled.iter().map(keeps).collect();
     sentences.extend(hidden_elsewhere.iter().map(|it| format!("The placeholders also hide {it}.")));
     sentences.extend(stack.remaining(&entries, draft));
+    // Discovery may have taken other files for a stack of this name, and the new entry does not replace those.
     sentences.extend(guessed_namesakes.iter().map(|file| {
         let file = relativize_path(file.clone());
         format!(
@@ -250,6 +253,8 @@ fn advice(
         )
     }));
 
+    // If errors remain, suggest the options that could remove them. `Incomplete` means that an image or a declaration
+    // is missing. A `marker` is a word such as `IMAGE_TAG` in an error, which may be a placeholder.
     if let Some(rejection) = rejection {
         sentences.push(format!("Docker will still reject {name}."));
         if *rejection == Rejection::Incomplete {

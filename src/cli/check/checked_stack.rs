@@ -51,6 +51,7 @@ impl CheckedStack {
             std::mem::take(&mut report.findings).into_iter().partition(Finding::is_listed);
         let mut diagnostics: Vec<_> =
             listed.into_iter().map(Finding::with_note_on_stacks).collect();
+        // An unlisted finding is either a copy of one that another stack reports, or accepted by the baseline.
         let accepted = unshown.iter().filter(|it| !it.stage.listing.is_copy).count();
 
         let deploy = &chosen[report.index];

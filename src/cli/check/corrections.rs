@@ -21,7 +21,9 @@ use crate::output::Corrections;
 /// Decides which hints about the settings the report should end with, in case we have misunderstood how the `checked`
 /// stacks are deployed.
 ///
-/// - `listing` and `raising` are `swarm-plan add` commands, and `guessed_file` the file for `swarm-plan remove`.
+/// - `listing` is a `swarm-plan add` command that declares an input which the deploy may supply, such as a file.
+/// - `raising` is one that states the deploy tool, without which some errors are only warnings.
+/// - `guessed_file` may have been mistaken for a stack, and is offered for `swarm-plan remove`.
 /// - `guessed` has the stacks whose files discovery has guessed.
 /// - `suggests_ignoring` is for a missing file that may exist only where the deploy runs.
 /// - `suggests_rendering` is for a line that Docker rejects, but may be a template, such as `replicas: <count>`.
@@ -129,7 +131,7 @@ fn looks_like_template(line: &str) -> bool {
         line.split_once(open).is_some_and(|(_, rest)| rest.contains(close))
     };
 
-    // Only the value counts: the key of `DB_HOST: db` is not a placeholder.
+    // A word in upper case only counts in the value: the key of `DB_HOST: db` is not a placeholder.
     let value = line.split_once(": ").map_or(line, |(_, value)| value);
     let is_uppercase_marker =
         |word: &str| word.len() > 2 && word.chars().all(|it| it.is_ascii_uppercase() || it == '_');

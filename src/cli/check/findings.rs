@@ -55,7 +55,8 @@ pub(super) fn judge(
         None => (report_of(stacks, change.as_ref(), args, global.quiet), Vec::new()),
     };
 
-    // A change reports only the entries that it leaves without a service.
+    // Warn about the `min-available` entries of the settings that match no service. A change does that itself, only for
+    // the entries that it leaves without one.
     if change.is_none() {
         stacks.report_unmatched_requirements(&mut report);
     }

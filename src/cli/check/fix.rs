@@ -170,7 +170,8 @@ impl FixApplier {
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
         }
 
-        // The findings about the change point into the unedited text, which the early repair of any stack can move.
+        // Stacks that Docker rejects are repaired in a pass of their own, which saves time. Skip it if a finding about
+        // the change is to be fixed: its fix has offsets in the unedited text, which that pass could move.
         let fixes_change = unfixed_report
             .stacks
             .iter()
@@ -206,21 +207,24 @@ impl FixApplier {
 
         // Fixes have changed the files that were read.
         stacks.workspace = Workspace::disk();
+        // If files were written, check all stacks again, because the fixes of one can affect another. Otherwise, the
+        // reports of the single stacks only have to be combined.
         if self.stdout() == StdoutContent::Findings && !self.files.is_empty() {
             let report = checked_again(stacks, change.as_deref(), args, &report);
             return (report, std::mem::take(&mut self.errors));
         }
+        // An ignore comment that seems unused may be needed by a stack that shares the file and was not checked.
         report.spare_ignores_of_unchecked(stacks);
         // Merge the duplicates among the stacks, and hide what the baselines accept.
         report.settle(&stacks.baselines);
         (report, std::mem::take(&mut self.errors))
     }
 
-    /// If Docker rejects several stacks of simulated swarms, repairs and writes them, and links them again. With `--new`,
-    /// the findings in `old_findings_by_stack` are left alone.
+    /// Runs a first pass of `--fix` that only makes *repairs*: the fixes for errors with which Docker rejects a stack.
+    /// With `--new`, the findings in `old_findings_by_stack` are left alone.
     ///
-    /// A repair can bring back services that the simulation has left out. This way, the swarm is simulated once with all
-    /// of them. Simulating it again for each repaired stack would take quadratic time.
+    /// The simulation of a swarm leaves out rejected services, so a repair can change it. Making all repairs first lets
+    /// the swarm be simulated once. Simulating it again for each repaired stack would take quadratic time.
     fn repair_rejected(
         &mut self,
         stacks: &mut StacksToCheck,
@@ -232,6 +236,8 @@ impl FixApplier {
         let rejected: Vec<_> = allowed
             .filter(|(_, it)| it.swarm.in_swarm.as_ref().is_some_and(StackInSwarm::is_rejected))
             .collect();
+        // With a single stack, there is no time to save. With `--diff` or standard input, the repairs would not reach
+        // the disk, from which the stacks are read again.
         if rejected.len() < 2 || self.stdout() != StdoutContent::Findings {
             return;
         }
@@ -251,13 +257,15 @@ impl FixApplier {
             }
         }
 
+        // Let each stack see the repaired versions of the others on its swarm.
         if !self.files.is_empty() {
             stacks.workspace = Workspace::disk();
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
         }
     }
 
-    /// Writes the fixes of one stack that `keep_repairs` leaves, unless the stack has a password.
+    /// Fixes the errors with which Docker rejects one stack, and writes its files. `keep_repairs` removes all other
+    /// fixes from the findings. A stack with a password is left to the main pass of `--fix`.
     fn repair(
         &mut self,
         mut deploy: StackDeploy,
@@ -265,7 +273,7 @@ impl FixApplier {
         fixer: &mut RepositoryFixer,
         terminal: &mut Terminal,
     ) -> Result<(), Error> {
-        // No finding about the swarm can count against a repair.
+        // Judge the repair without the simulated swarm, so that a finding such as a lack of memory cannot withhold it.
         deploy.swarm.in_swarm = None;
         let paths = deploy.source.files.clone();
         let inputs = deploy.read_from(fixer.workspace())?;
@@ -273,7 +281,8 @@ impl FixApplier {
         let choice = FixChoice { files: &inputs.files, given: &[], further: Some(further) };
         let outcome = fixer.fix(&inputs, choice);
 
-        // A password that needed a repair must not move into a secret, and only the pass that repairs it knows that.
+        // A repair can change what a password means, as when it escapes a `$`, and the same run must then not move it
+        // into a secret. The main pass only knows that if it makes the repair itself.
         if !outcome.passwords.is_empty() || !outcome.fixed.analysis.stack.exposures.is_empty() {
             return Ok(());
         }
@@ -286,8 +295,8 @@ impl FixApplier {
         Ok(())
     }
 
-    /// Fixes one stack, and returns a report of the findings that remain, which gets this `index`. Fails if a file cannot
-    /// be read or written.
+    /// Fixes one stack, and returns a report of the findings that remain, which gets this `index`. Fails if a file
+    /// cannot be read or written.
     ///
     /// With `--new`, `old_findings` has the findings of the base, which are left alone.
     /// `compared` has the findings about the change itself, such as a config that was edited without being renamed.
@@ -306,7 +315,9 @@ impl FixApplier {
         let AppliedFixes { inputs, files, mut outcome } =
             self.apply(deploy, &remove_unwanted, compared, fixer, terminal)?;
 
+        // These locate the secrets that the report must mask.
         let clues = self.clues(&inputs, &outcome.fixed.analysis.stack);
+        // The remaining findings are reported for the fixed texts.
         let mut texts = outcome.before.clone();
         for &file in &files {
             texts.replace(file, text(&outcome.fixed.sources, file));
@@ -316,8 +327,8 @@ impl FixApplier {
         Ok(report_remaining(index, &inputs, texts, outcome.fixed, clues))
     }
 
-    /// Applies the fixes of one stack that `remove_unwanted` leaves, and those of the `compared` report. Writes its files,
-    /// or with `--diff` adds them to the patch. Fails if a file cannot be read or written.
+    /// Applies the fixes of one stack that `remove_unwanted` leaves, and those of the `compared` report. Writes its
+    /// files, or with `--diff` adds them to the patch. Fails if a file cannot be read or written.
     fn apply(
         &mut self,
         deploy: StackDeploy,
@@ -418,7 +429,8 @@ impl FixApplier {
         }
     }
 
-    /// Writes the fixed files of a stack, and says where their `saved` passwords are.
+    /// Writes the fixed files of a stack. Adds reminders that say where the passwords which the fixes remove were
+    /// `saved`.
     ///
     /// The fixes were only tried together, so if one file cannot be written, the others get their old texts back.
     fn write_fixed_files(
@@ -441,6 +453,7 @@ impl FixApplier {
             self.reminders.extend(saved.instructions(&outcome.passwords));
         } else {
             self.has_failed_write = true;
+            // A file that cannot be restored keeps its fixes, so the summary has to count them.
             written.retain(|&(path, file)| !restore_file(path, file, outcome));
             let is_written = |file: SourceId| written.iter().any(|(_, it)| *it == file);
             self.count += outcome.fixed.applied.iter().filter(|it| is_written(it.source)).count();
@@ -492,8 +505,6 @@ impl FixApplier {
 
         if !self.quiet {
             terminal::tell(&self.summary());
-        }
-        if !self.quiet {
             self.withheld.iter().take(MAX_WITHHELD).for_each(|it| terminal::tell(it));
         }
         if is_masked {
@@ -516,7 +527,8 @@ impl FixApplier {
             unsafe_count => format!("; {unsafe_count} more with `--fix --unsafe-fixes`"),
         };
 
-        // `--diff` prints no findings, but they decide its exit code.
+        // `--diff` prints no findings, but they decide its exit code, so mention them. Warnings are left out if the
+        // patch has a fix, which fails the command anyway.
         let more = match self.worst_left {
             Some(Severity::Error) if self.diff => more + "; errors remain, see `swarm-plan check`",
             Some(Severity::Warning) if self.diff && self.count == 0 => {
@@ -529,6 +541,7 @@ impl FixApplier {
             0 => format!("{verb} nothing{more}"),
             count => {
                 let problems = plural::format_count(count, "problem");
+                // After a failed write, the user needs to know which files have changed.
                 let files = if self.has_failed_write {
                     self.files.iter().map(|it| path_for_display(it)).collect::<Vec<_>>().join(", ")
                 } else {
@@ -550,9 +563,11 @@ fn checked_again(
 ) -> RepositoryReport {
     let is_quiet = true;
     let mut report = report_of(stacks, change, args, is_quiet);
-    // The fixer has an error for each of them.
+    // Fixing has already recorded an error for each unreadable stack.
     report.unreadable.clear();
 
+    // A report only offers fixes that were tried. So a finding that was already there while fixing takes over the
+    // result of that trial, and any other loses its fix.
     for stack in &mut report.stacks {
         let earlier = while_fixing.stack(stack.index).map_or(&[][..], |it| &it.findings);
         let tried: FxHashMap<_, _> =

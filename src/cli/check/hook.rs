@@ -42,7 +42,8 @@ pub(in crate::cli) fn protect_file_names(words: &mut [OsString]) {
     }
 }
 
-/// Calls `check` with the arguments of `check --changed` or `--new`, adapted to the Git hook that runs it, if there is one.
+/// Calls `check` with the arguments of `check --changed` or `--new`, adapted to the Git hook that runs it, if there is
+/// one.
 ///
 /// A hook must judge what is being committed or pushed, which can differ from the work tree. So the files are then read
 /// from the index or the pushed commit, through `args.judged`. `check` is called once for each pushed branch. It is not
@@ -87,7 +88,8 @@ pub(in crate::cli) fn run(
     check(args, terminal)
 }
 
-/// Checks each of the `pushes`. If there are several, each report gets a heading, and a last line names those that fail.
+/// Checks each of the `pushes`. If there are several, each report gets a heading, and a last line names those that
+/// fail.
 fn check_each(
     pushes: Vec<Push>,
     args: &Arguments,
@@ -183,11 +185,11 @@ fn is_committing() -> bool {
     variable("GIT_INDEX_FILE").is_some()
 }
 
-/// Adapts `--changed` to a run in which neither a commit nor a push defines the change.
-///
-/// `pre-commit run --all-files` asks about whole files, so their old findings must count too, although the hook is
-/// configured with `--new`.
+/// Adapts the arguments of `check --changed` to a run in which neither a commit nor a push defines the change, such as
+/// a manual `pre-commit run`.
 fn adapt_to_work_tree(args: &mut Arguments, root: &Path, run: Option<PreCommitRun>) {
+    // `pre-commit run --all-files` and `--files` ask about whole files, so their old findings must count too, although
+    // the hook is configured with `--new`.
     if args.new_since == NewSince::LastCommit && is_run_by_pre_commit() {
         // Only `--all-files` and `--files` pass a file that is not staged.
         let staged = changed_since(&args.judged.checkout, root, "HEAD");
@@ -203,7 +205,7 @@ fn adapt_to_work_tree(args: &mut Arguments, root: &Path, run: Option<PreCommitRu
         return;
     }
 
-    // An edit of prose cannot affect a stack, which spares the slow search for untracked files.
+    // An edit of only the prose in documents cannot affect a stack, so skip the slow search for untracked files.
     if let Some(documents) = paths_of_prose_edit(args, root) {
         args.paths = documents;
         args.judged.checkout = Checkout::without_untracked(root);

@@ -181,6 +181,7 @@ fn describe_skipped(file: &SkippedFile) -> String {
     )
 }
 
+/// Returns the phrase that tells the user why a file that resembles a stack file was not checked.
 fn describe_reason(file: &SkippedFile) -> Cow<'static, str> {
     Cow::Borrowed(match &file.reason {
         _ if file.is_unlisted => "not listed in swarm-plan.toml",

@@ -60,10 +60,12 @@ pub(super) fn run(
     let mut fixer = FixApplier::from_args(args, global, levels.fixed);
     let mut findings = judge(&mut selected, fixer.as_mut(), levels, args, global, terminal);
 
+    // With `--gate`, a CI job gets one report for both `check` and `diff`, which `compare` runs.
     if let Some(gate) = CiGate::open(args, global, &mut findings.stacks, levels.fail_on, compare) {
         return gate.finish(&findings, printer.options(), terminal);
     }
 
+    // The report must only offer fixes that `--fix` would make. With `--fix` or `--diff`, they have already been tried.
     if fixer.is_none() {
         printer.counts_unsafe_fixes = offered_fixes::keep_sound(
             &mut findings.stacks,

@@ -243,6 +243,8 @@ fn old_failure(stack: &StackReport, consequences: Option<&Consequences>) -> Opti
     // A rejection of the whole deploy goes before failing tasks.
     let worst = old_errors.min_by_key(|it| it.stage.stops != FailureScope::Deploy);
 
+    // The simulated deploy can also fail without an old error. Report that too, unless a new warning or error can
+    // explain it.
     let has_new_problem =
         stack.findings.iter().any(|it| it.is_new() && it.severity >= Severity::Warning);
     let fails_without_finding = deploy_fails && !has_new_problem;

@@ -1,4 +1,5 @@
-//! Asks the fixer about the fixes that a report offers, so that `--fix` makes each. A fix that is not tried is not offered.
+//! Asks the fixer about the fixes that a report offers, so that `--fix` makes each. A fix that is not tried is not
+//! offered.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -62,11 +63,12 @@ pub(super) fn keep_sound(
         return true;
     }
 
+    // A fix must not add problems to other stacks. Knowing their current ones saves the fixer from checking them again.
     let reported = checked.iter().map(|it| (it.report.index, ProblemCounts::of(all_findings(it))));
     let fixer =
         RepositoryFixer::new(stacks.chosen.iter().chain(&stacks.others), stacks.workspace.clone())
             .knowing(reported.filter(|(index, _)| *index < stacks.chosen.len()));
-    // The command that a text report suggests has the options that fix all findings which it lists.
+    // A text report suggests a `--fix` command with the options that fix every finding which it lists.
     let least_fixed = if format == CheckFormat::Human { Severity::Hint } else { least_fixed };
     let try_fixes = |stack: &mut CheckedStack| {
         // A fix that is not among these has failed its trial or was not tried, and is removed.
@@ -78,6 +80,7 @@ pub(super) fn keep_sound(
         }
     };
 
+    // If many stacks have unsafe fixes, the brief text report saves time: it only confirms that one of them works.
     let (mut with_unsafe_fixes, mut to_try): (Vec<_>, Vec<_>) =
         checked.iter_mut().partition(|it| count_unsafe_fixes(it) > 0);
     let tries_all = format != CheckFormat::Human
@@ -184,12 +187,14 @@ fn try_offered_fixes(
             .collect()
     };
 
+    // Services that share a YAML anchor can have findings of different severities with the same edit, which is only
+    // made if it fixes them all. `--fix` leaves findings below `least_fixed` alone, so it might withhold that edit.
     let is_fixed = |it: &Finding| it.severity >= least_fixed;
     if !share_edits(&findings, is_fixed) {
         return Some(verify(findings));
     }
-    // An edit in an anchor is only made if it fixes each service that it changes. If one of those findings is info,
-    // that needs `--show info`, so the others get a trial without it.
+    // An edit is shared in that way, so make two trials. The milder findings get one with all fixes, as with
+    // `--fix --show info`. The others get one without the milder fixes.
     let milder: BTreeSet<_> = findings.iter().filter(|it| !is_fixed(it)).map(key).collect();
     let mut sound = verify(findings.clone());
     sound.retain(|key, _| milder.contains(key));

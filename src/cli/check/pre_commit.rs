@@ -50,8 +50,8 @@ impl PreCommitRun {
     /// the first file checks the whole list, and the others do nothing. Returns `None` if that is not certain to work;
     /// each process then checks its own names.
     pub(super) fn batch(self, root: &Path, names: &[PathBuf]) -> Option<BatchPosition> {
-        // If the hook has filters such as `files` or `exclude`, the whole list is unknown. A short list of names does
-        // not show that it is an unfiltered part of that list.
+        // The whole list is only known if nothing filters it. So the configuration must have no filter such as `files`
+        // or `exclude`, and there must be enough names to confirm that below.
         if names.len() < MIN_BATCH || !passes_every_file(root) {
             return None;
         }

@@ -47,7 +47,7 @@ pub(super) struct CheckPrinter<'a> {
 }
 
 impl<'a> CheckPrinter<'a> {
-    /// Fails if the current directory cannot be read.
+    /// Sets up the printing for one run of `check`, in `width` columns. Fails if the current directory cannot be read.
     pub(super) fn new(
         args: &'a Arguments,
         global: &'a GlobalArgs,

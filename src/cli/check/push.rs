@@ -51,11 +51,12 @@ impl PushHook {
         Some(if wrappers == 0 { Self::Direct } else { Self::Wrapped(command) })
     }
 
-    /// Returns a push for each reference that gets new commits. References that get the same ones share it.
+    /// Returns what a `pre-push` hook has to check: a push for each branch or tag that gets new commits. If several get
+    /// the same commits, only the first is kept.
     pub(super) fn read(self, root: &Path) -> Vec<Push> {
         let mut pushes: Vec<_> = match self {
             Self::Direct => {
-                // `<local ref> <local hash> <remote ref> <remote hash>`
+                // Git writes a line for each to standard input: `<local ref> <local hash> <remote ref> <remote hash>`.
                 let list = io::read_to_string(io::stdin()).unwrap_or_default();
                 let pushes = list.lines().filter_map(|line| {
                     let words: Vec<_> = line.split(' ').collect();
@@ -64,6 +65,7 @@ impl PushHook {
                 });
                 pushes.collect()
             }
+            // Later commands of the hook's script need standard input, so use the command line of `git push` instead.
             Self::Wrapped(command) => {
                 let references = command.references(root).into_iter();
                 references
@@ -107,8 +109,8 @@ impl Push {
         all
     }
 
-    /// Returns the push of the reference `name` that moves a remote branch from the revision `old_tip` to `tip`. Returns
-    /// `None` if it deletes the branch, or has no new commit.
+    /// Returns the push of the reference `name` that moves a remote branch from the revision `old_tip` to `tip`.
+    /// Returns `None` if it deletes the branch, or has no new commit.
     fn between(root: &Path, name: &str, old_tip: &str, tip: &str) -> Option<Self> {
         let tip = history::commit_of(root, tip)?;
         let mut old_tip = history::commit_of(root, old_tip);
@@ -116,7 +118,8 @@ impl Push {
             return None;
         }
 
-        // A new or replaced branch starts at the last commit that some remote has.
+        // A new branch has no old tip, and one that shares no history with its old tip has no usable one. Both start at
+        // the last commit that some remote has.
         old_tip.take_if(|old_tip| history::shared_commits(root, &[old_tip, &tip]).is_none());
         if old_tip.is_none() {
             let commits = ask_git(root, &["rev-list", "--boundary", &tip, "--not", "--remotes"])?;
@@ -147,8 +150,9 @@ impl Push {
             history::commit_of(root, &format!("refs/remotes/{remote}/{branch}"))
         });
 
-        // A push ignores a default branch that contains its tip, because nothing would be left to check. The range of
-        // `pre-commit run --from-ref`, which has no remote, is checked in full if that branch contains its start.
+        // The default branch is no base if it would hide commits that have to be checked. For a push, that is so if it
+        // contains the tip, because nothing would be left. `pre-commit run --from-ref A --to-ref B`, which has no
+        // remote, asks for its whole range, so there it is enough that the branch contains `A`.
         let limit = if self.remote.is_some() { &tip } else { &old_tip };
         let contains_limit = |branch: &String| {
             history::shared_commits(root, &[branch, limit]).is_some_and(|it| it.contains(limit))

@@ -171,8 +171,8 @@ fn open_change(
     }
 
     let mut change = new_findings::open(stacks, args, global, apply_options, projects)?;
-    // A CI job can ask for the old findings of all stacks too. A report only has them for the stacks that are at least
-    // `Reconfigured`, so raise the unchanged stacks to that level.
+    // A CI job can ask for the old findings too. A report only has them for the stacks that are at least
+    // `Reconfigured`, so raise the others to that level, unless `--changed` asks only about the affected stacks.
     if args.lists_old_findings && !args.changed {
         for relation in &mut change.relations {
             *relation = ChangeProximity::Reconfigured.max(*relation);
@@ -288,7 +288,8 @@ pub(super) fn is_wanted(index: usize, change: Option<&RepositoryChange>, args: &
     change.is_none_or(|it| it.relations[index] >= least)
 }
 
-/// Returns the report of the stacks that are checked.
+/// Runs the rules on the selected stacks, with a progress bar, and returns their report. With a `change`, the stacks
+/// that it cannot affect may be skipped.
 pub(super) fn report_of(
     stacks: &mut StacksToCheck,
     change: Option<&RepositoryChange>,
@@ -302,6 +303,7 @@ pub(super) fn report_of(
     let options = ReportOptions {
         show_secrets: args.stack.show_secrets,
         is_compared: change.is_some(),
+        // Unless a comparison follows, the process exits soon, so the memory need not be freed.
         is_last: change.is_none(),
         progress: Some(&bar),
     };

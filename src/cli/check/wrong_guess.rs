@@ -89,8 +89,8 @@ fn suspect<'s>(
     })
 }
 
-/// Whether the `original` has all services of a guessed `stack`, and is more likely to be in use: a command deploys it, or
-/// it is a larger stack of the same name in the same folder.
+/// Whether the `original` has all services of a guessed `stack`, and is more likely to be in use: a command deploys it,
+/// or it is a larger stack of the same name in the same folder.
 fn is_copy_of(stack: &CheckedStack, original: &CheckedStack) -> bool {
     let (Some(own), Some(others)) = (&stack.report.services, &original.report.services) else {
         return false;

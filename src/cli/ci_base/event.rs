@@ -62,6 +62,7 @@ impl CiEvent {
         }
     }
 
+    /// Describes the event that has started a GitLab CI job, from the predefined variables of the job.
     pub(super) fn of_gitlab() -> Self {
         // Only pipelines for merged results and merge trains have the first two.
         let head = variable("CI_MERGE_REQUEST_SOURCE_BRANCH_SHA");

@@ -47,7 +47,7 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let mut deploy =
         choose::one(args.word.as_slice(), &args.stack, &mut OpenProjects::new(global)?)?;
-    // People name an env file here to see what it does to the stack.
+    // People pass `--env-file` here to see what it does to the stack, so show its values even if Git ignores the file.
     deploy.options.shown_env_files.clone_from(&args.stack.env_files);
 
     // The output of `--only` is deployed. With `-c`, it takes its values only from the shell and `--env-file`, because
@@ -61,7 +61,7 @@ pub(super) fn run(
         return only::run(&deploy.read()?, args, terminal);
     }
 
-    let of_deploy = deploy.source.deploy_time_variables.clone();
+    let deploy_time_variables = deploy.source.deploy_time_variables.clone();
     // Docker treats a variable that is not in the environment as unset, so none is unknown here.
     let mut inputs =
         deploy.with_known_inputs().with_given(DeployTimeVariables::default()).read()?;
@@ -82,8 +82,9 @@ pub(super) fn run(
         return Ok(Outcome::Findings);
     }
 
+    // For a stack that was found in the repository, warn if the output lacks values that only its deploy script sets.
     if !args.skip_interpolation && args.stack.files.is_empty() && !global.quiet {
-        name_missing_values(&of_deploy, &inputs, &stack);
+        name_missing_values(&deploy_time_variables, &inputs, &stack);
     }
 
     let text = match mask {
@@ -97,8 +98,8 @@ pub(super) fn run(
     Ok(Outcome::Clean)
 }
 
-/// Returns a deploy with only the values of the shell and of `--env-file`. A script that the repository has for the same
-/// files may deploy them to another environment.
+/// Returns a deploy with only the values of the shell and of `--env-file`. A script that the repository has for the
+/// same files may deploy them to another environment.
 fn as_given(found: StackDeploy, args: &StackArgs) -> StackDeploy {
     let DeploySource { files, name, root, .. } = Arc::unwrap_or_clone(found.source);
     let source = DeploySource {

@@ -60,8 +60,8 @@ pub(super) fn run(
     let keys = args.only.iter().map(|it| key(it, &whole.stack, &inputs.name));
     let keys = keys.collect::<Result<Vec<_>, _>>()?;
     let text = stack::show_deployable(&whole.stack, &keys);
-    if let Some(reason) =
-        unknown(&whole.stack, &keys).or_else(|| difference_after_reload(&whole, &text, &keys))
+    if let Some(reason) = describe_unknown_input(&whole.stack, &keys)
+        .or_else(|| difference_after_reload(&whole, &text, &keys))
     {
         terminal::complain(&format!("the stack is not ready to deploy: {reason}"));
         return Ok(Outcome::Findings);
@@ -129,9 +129,9 @@ fn key<'a>(name: &str, stack: &'a Stack, stack_name: &str) -> Result<&'a str, Er
     Err(Error::usage(format!("the stack has no service `{name}`{help}")))
 }
 
-/// Names an input of these services that only the real deploy has. Docker would take an unset
-/// variable for an empty one.
-fn unknown(stack: &Stack, keys: &[&str]) -> Option<String> {
+/// Returns why `config --only` cannot print a deployable file for the services `keys`, if they need an input that only
+/// the real deploy has. For example, Docker would take a variable that is unset here for an empty one.
+fn describe_unknown_input(stack: &Stack, keys: &[&str]) -> Option<String> {
     if let Some(partial) = &stack.unknown.partial {
         return Some(partial.reason());
     }

@@ -97,7 +97,8 @@ pub(super) fn run(
 }
 
 /// Collects the inputs of `convert` from the command line and the process: the Compose files and the output as absolute
-/// paths, and the variables that Compose would see. Fails for `-`, for a missing file, or if the current directory is unknown.
+/// paths, and the variables that Compose would see. Fails for `-`, for a missing file, or if the current directory is
+/// unknown.
 fn conversion_request(args: &Arguments) -> Result<ConversionRequest<'_>, Error> {
     // The Compose files can be given with an option or as positional arguments.
     let files = if args.files.is_empty() { &args.paths } else { &args.files };
@@ -138,6 +139,7 @@ fn run_with_variables(
     let mut sources = Sources::default();
     convert::read_variables(&mut request, &mut sources).map_err(|it| located(it, &sources))?;
 
+    // The command inherits the variables of this process, which win over env files, as they do in Compose.
     let added = request.variables.iter().filter(|(name, _)| env::var_os(name).is_none());
     match Command::new(program).args(arguments).envs(added).status() {
         Ok(status) => Ok(Outcome::clean_if(status.success())),

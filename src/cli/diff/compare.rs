@@ -70,6 +70,7 @@ pub(super) struct Comparer<'a> {
 }
 
 impl<'a> Comparer<'a> {
+    /// Starts a comparison without any stacks. `if_same` says how to treat a stack whose files have not changed.
     pub(super) fn new(
         args: &'a Arguments,
         global: &'a GlobalArgs,
@@ -116,11 +117,16 @@ impl<'a> Comparer<'a> {
         }
 
         let new = NewSide { inputs: &inputs, workspace: &workspace, assumed: &assumed };
+
+        // An edit of an image's source code can restart a service although its spec stays the same. Collect those
+        // services here, because `compare_sides` consumes `impact`.
         let rebuilt = impact.as_ref().map(|it| it.services_with_rebuilt_image(&inputs, &workspace));
         let with_edited_source = impact
             .as_ref()
             .filter(|it| it.is_touched)
             .map(|it| it.services_with_edited_source(&inputs, &workspace, &|_| true));
+        // An untouched stack gets no general caveat if the change is about other stacks. Its report still names the
+        // variables that this change is likely to give new values.
         let releases = impact
             .as_ref()
             .filter(|it| !it.is_touched && !has_caveat)
@@ -135,25 +141,37 @@ impl<'a> Comparer<'a> {
         stack.qualifier.clone_from(&inputs.deploy.source.qualifier);
         stack.namesake = stack.qualifier.is_some().then(|| Arc::new(inputs.deploy.clone()));
         stack.all_gaps.extend(&assumed);
-        // Without rows, the report would say "no changes". If that rests on an assumed value, name the variables whose
-        // new value would restart a service.
+        // Without rows, the report would say "no changes", which may rest on an assumed value.
         if has_caveat && stack.rows.is_empty() && assumed.iter().next().is_some() {
-            let (sources, loaded) = workspace.parse_cache.load(&inputs);
-            let is_assumed =
-                |name: &String| assumed.has(GapKind::EarlierValues, &shown_mark(name).into());
-            let variables = inputs.release_variables(&loaded, &sources, is_assumed);
-            stack.assumed_variables = variables.iter().map(|it| shown_mark(&it.name)).collect();
-            // `--was` cannot set a placeholder such as `__TAG__`.
-            let is_variable = |name: &String| loaded.variables.iter().any(|it| it.name == *name);
-            stack.can_give_old_values = self.args.is_for_people()
-                && self.args.last.is_none()
-                && variables.iter().any(|it| is_variable(&it.name));
+            self.add_assumed_variables(&mut stack, new);
         }
         Ok(stack)
     }
 
-    /// Returns the variables with which the change can restart services of a stack that it doesn't touch: the tag of an
-    /// image whose source it edits, and a value that is new in each run of a script that deploys a touched stack.
+    /// Adds a caveat to a `stack` without changes: the variables that are only assumed to be the same, and whose new
+    /// value would restart a service, such as `TAG` in `image: app:${TAG}`.
+    fn add_assumed_variables(&self, stack: &mut ComparedStack, new: NewSide) {
+        let NewSide { inputs, workspace, assumed } = new;
+        let (sources, loaded) = workspace.parse_cache.load(inputs);
+        let is_assumed =
+            |name: &String| assumed.has(GapKind::EarlierValues, &shown_mark(name).into());
+        let variables = inputs.release_variables(&loaded, &sources, is_assumed);
+        stack.assumed_variables = variables.iter().map(|it| shown_mark(&it.name)).collect();
+
+        // The terminal report of a single change can suggest `--was` to give the old values. That option cannot set a
+        // placeholder such as `__TAG__`.
+        let is_variable = |name: &String| loaded.variables.iter().any(|it| it.name == *name);
+        stack.can_give_old_values = self.args.is_for_people()
+            && self.args.last.is_none()
+            && variables.iter().any(|it| is_variable(&it.name));
+    }
+
+    /// Returns the variables from outside Git that can restart services of a stack although the change does not touch
+    /// its files. There are two cases:
+    ///
+    /// - The change edits the source code of an image, so the `TAG` in `image: app:${TAG}` will probably be new.
+    /// - The script of this stack also deploys a touched one, and the value is *fresh*: new in each run, as with
+    ///   `BUILD=$(date +%s)`. That restarts nothing in a service with 0 replicas.
     fn releases_of_untouched(&self, new: NewSide, impact: &StackImpact) -> Vec<ReleaseVariable> {
         let NewSide { inputs, workspace, assumed } = new;
         if assumed.iter().next().is_none() {
@@ -177,6 +195,8 @@ impl<'a> Comparer<'a> {
                 .is_some_and(|service| known_replica_count(service) == Some(0));
             (it.fresh.is_some() && is_deployed_too && !is_stopped) || edited.contains(&it.service)
         });
+        // Show placeholders such as `{{ zone }}` as the file has them, instead of the stand-ins that they were loaded
+        // with.
         let shown = concerned.map(|it| ReleaseVariable {
             name: shown_mark(&it.name),
             service: stand_ins.service(&it.service).to_owned(),
@@ -353,7 +373,8 @@ impl<'a> Comparer<'a> {
         })?)
     }
 
-    /// Returns the result for a stack whose files Docker cannot load.
+    /// Returns the part of the report for a stack whose new files Docker cannot load. It has Docker's error on one
+    /// line.
     fn rejected(
         &self,
         inputs: &DeployInputs,
@@ -387,7 +408,8 @@ struct NewSide<'a> {
     assumed: &'a Gaps,
 }
 
-/// Returns the result for a stack whose files were removed. A finding of the whole change reports that.
+/// Returns the part of the report for a stack whose files the change removes. It lists the services of the old version,
+/// which keep running. The finding about the removal belongs to the whole change, and is not made here.
 fn removed(old: &OldSideSource) -> Result<ComparedStack, Error> {
     let OldSideSource::Revision { deploy: Some(deploy), files, .. } = old else {
         return Ok(ComparedStack::default());
@@ -451,6 +473,8 @@ fn has_status_finding(impact: &StackImpact) -> bool {
     impact.findings.iter().any(Finding::affects_status)
 }
 
+/// Reads the old side of one stack, which is a running swarm, a snapshot, a Git revision or a file, into the state that
+/// the `new` side is compared with.
 fn old_state(
     old: OldSideSource,
     new: &DeployInputs,
@@ -458,7 +482,7 @@ fn old_state(
     args: &Arguments,
     global: &GlobalArgs,
 ) -> Result<OldState, Error> {
-    // The old side runs on the same nodes, but shares no loaded stack.
+    // The old side runs on the same nodes, so it reuses the parsed inventories, but none of the loaded stacks.
     let parse_cache = Arc::new(workspace.parse_cache.without_stacks());
     let workspace = Workspace { parse_cache, ..Workspace::of(workspace.inventories.clone()) };
     match old {
@@ -468,24 +492,28 @@ fn old_state(
             let swarm = if snapshot.hashed || args.stack.show_secrets {
                 RealSwarm::as_it_is(&snapshot, name)
             } else {
-                // It was saved with `--show-secrets`.
+                // The snapshot was saved with `--show-secrets`, so its secrets have yet to be hidden.
                 RealSwarm::hiding(&mut Snapshot { source: name, ..Snapshot::clone(&snapshot) })
             };
+            // With `--nodes`, the new side gets that inventory, while the old side keeps the nodes of the snapshot.
             let has_other_nodes = args.stack.nodes.is_some() && snapshot.nodes.is_some();
             let saved_nodes = has_other_nodes.then(|| live::cluster(&snapshot)).transpose()?;
             of_swarm(Arc::new(swarm), saved_nodes)
         }
+        // The revision does not have this stack yet.
         OldSideSource::Revision { deploy: None, name, .. } => Ok(OldFiles::absent(&name).into()),
         OldSideSource::Revision { deploy: Some(mut deploy), files, name } => {
             deploy.options.lookups = new.deploy.options.lookups.clone();
             let loaded = LoadedStack::read(*deploy, &workspace.with_files(files))?;
             Ok(OldFiles::revision(loaded, &name, PreparationDepth::Secrets).into())
         }
-        OldSideSource::File(path) => of_file(path, new.clone(), &workspace, args, global),
+        OldSideSource::File(path) => state_of_old_file(path, new.clone(), &workspace, args, global),
     }
 }
 
-fn of_file(
+/// Reads the old side of `diff old.yml new.yml`: the state that the deploy of `new` would give with the file at `path`
+/// instead. Fails, after printing Docker's error, if Docker rejects that file.
+fn state_of_old_file(
     path: PathBuf,
     mut new: DeployInputs,
     workspace: &Workspace,
@@ -503,6 +531,7 @@ fn of_file(
         report_shared_env_files(old.clone(), &new.service_env_files(&stack));
     }
 
+    // The disk has only today's version of the new side's configs and secrets, so their earlier content is unknown.
     OldFiles::deployed(&old, &name, &new.object_files(&stack)).map(OldState::from).map_err(
         |refused| {
             terminal::complain(&refusal::describe(&old, *refused, args.stack.show_secrets));

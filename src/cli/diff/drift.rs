@@ -1,5 +1,5 @@
-//! Adds the state of a whole swarm to the report of `diff --live`, and finds the revision that each differing service was
-//! deployed from.
+//! Adds the state of a whole swarm to the report of `diff --live`, and finds the revision that each differing service
+//! was deployed from.
 
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -129,7 +129,8 @@ impl SwarmOverview {
                 if detail == Detail::Overview {
                     self.shorten(stack, reviewed.diff, &differences);
                 } else if undecided(reviewed.diff, &differences).next().is_some() {
-                    // The overview lacks these, so they must not fail another format.
+                    // These changes only depend on variables that are not set here. The overview drops them, so they
+                    // must not fail the command in another format either.
                     stack.forget_doubts_in_rows(|it| self.policy.rejects(it));
                 }
             })?;
@@ -156,8 +157,11 @@ impl SwarmOverview {
         Ok(())
     }
 
-    /// Compares a stack that doesn't run, and returns it if the report shows it. It can only fail a gate, and an
-    /// overview shows it only if it does.
+    /// Works out the first deploy of a stack that has files but does not run. Returns its part of the report, or `None`
+    /// if the report leaves it out.
+    ///
+    /// Its problems only fail a *gate*: a run with `--new` or `--fail-on`, which asks whether the stacks may be
+    /// deployed. An overview only shows the stack if it fails one.
     fn first_deploy(
         &self,
         pair: StackPair,
@@ -175,6 +179,8 @@ impl SwarmOverview {
             return Ok((fails || detail != Detail::Overview).then_some(stack));
         }
 
+        // Otherwise, the command describes what runs, so neither a problem of this stack nor an error in reading it
+        // fails the command. `Told` means that the error is already printed.
         match outcome {
             Ok(mut stack) => {
                 compared::excuse_as_undeployed(&mut stack);
@@ -186,10 +192,10 @@ impl SwarmOverview {
         Ok(None)
     }
 
-    /// Returns the differences of a stack from its files, and records its troubles.
+    /// Returns the keys in which each running service of a stack differs from its files.
     ///
-    /// The differences are the changed keys of each service. A trouble is what comparing specs cannot show, here a
-    /// server that has exited.
+    /// It also updates the *troubles*, the messages about services that need attention: it adds the servers of this
+    /// stack that have exited, and masks the stack's secrets in them.
     fn inspect(&mut self, reviewed: &ReviewedComparison) -> DriftedKeys {
         let diff = reviewed.diff;
         let mut differences = drift::differences(diff);
@@ -213,6 +219,7 @@ impl SwarmOverview {
             }
         }
 
+        // A trouble can quote the error of a task, which may have a secret.
         let mask = LazyCell::new(|| mask_of(reviewed.hidden));
         let own: BTreeSet<&str> =
             diff.running.services_of(diff.name).map(|(name, _)| name).collect();
@@ -304,12 +311,14 @@ fn add_origins(
     deploy: &StackDeploy,
     differences: &DriftedKeys,
 ) -> Result<(), Error> {
+    // A service without keys is missing from the files, or only has another image digest. No commit explains that.
     let existing = differences.iter().filter(|(_, keys)| !keys.is_empty());
     let differing: Vec<_> = existing.map(|(name, _)| AskedService::named(name)).collect();
     if differing.is_empty() {
         return Ok(());
     }
 
+    // The search needs the variables of the deploy, and the nodes of the running swarm rather than of an inventory.
     let mut on_swarm = deploy.without_nodes();
     on_swarm.swarm.live.clone_from(&deploy.swarm.live);
     let inputs = on_swarm.read()?;
@@ -324,7 +333,8 @@ fn add_origins(
     let stack_name = deploy.stack_name();
     for AskedService { name, .. } in differing {
         let key = Namespace(&stack_name).strip(name);
-        // A variable that the last deploy had explains why no commit has the running value.
+        // Skip a service whose image came from a variable that this run lacks. A finding says so, which already
+        // explains why no commit has the running value.
         if let Some(sentence) = origins.get(name).and_then(ServiceHistory::sentence)
             && !stack.lacks_input_of(key)
         {

@@ -47,6 +47,7 @@ pub(super) fn run(
         overwrite::check(path, Output::SavedChanges)?;
     }
 
+    // If this run fails, the script of an earlier one must not be left to run.
     if let Some(path) = &args.script {
         script::remove_earlier(path)?;
     }
@@ -58,11 +59,12 @@ pub(super) fn run(
     let mut projects = operands::resolve(&mut args, global)?;
     if args.script.is_some() {
         args.script_swarm = Some(script::swarm(&args)?);
-        // The values come from the shell, whichever environment has these files.
+        // With `-c`, the script takes its values from the shell, so don't advise the user to choose an environment.
         projects.can_select_environment = args.stack.files.is_empty();
     }
     let mut sides = sides(&args, &mut projects, global)?;
     let expected = args.check.as_deref().map(saved::SavedChanges::read).transpose()?;
+    // The changes that `--check` expects may have been saved under other inferred stack names.
     if let Some(expected) = &expected {
         expected.restore_names(&mut sides.pairs);
     }

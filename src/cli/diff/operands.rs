@@ -61,6 +61,7 @@ pub(super) fn resolve<'a>(
 
     // A range such as `v1..v2` names the new side too.
     match new_tree.or_else(|| end_of_range(&root, args.git.as_ref()?)) {
+        // Today's `[[stacks]]` and `exclude` settings also apply to a commit, which may be older than they are.
         Some(source @ TreeSource::Commit(_)) => {
             Ok(open(&root, &source, args, global)?.described_by(projects.declarations(&root)))
         }

@@ -26,8 +26,11 @@ use crate::cli::project::{OpenProjects, SearchDepth};
 use crate::cli::{check, choose, terminal};
 use crate::output::{DeployLikelihood, in_saved_form};
 
-/// Pairs each of `today`'s stacks with its version on the old side. Unless the user names the stacks, those
-/// that were removed since are added, and so are the gaps of the whole change.
+/// Pairs each of `today`'s stacks with its version on the old side of `diff`. The second result has the parts of the
+/// change that belong to no stack.
+///
+/// `is_named` says that the user has chosen specific stacks. Otherwise, the removed stacks are paired too, and the
+/// edited files that no stack covers are listed as not checked.
 ///
 /// # Errors
 ///
@@ -40,11 +43,13 @@ pub(super) fn pairs(
     projects: &mut OpenProjects,
 ) -> Result<(Vec<StackPair>, UnattributedChange), Error> {
     let directory = match today.chosen.first() {
+        // A named stack can be in another repository than the current directory.
         Some(first) if is_named => first.directory()?,
         _ => projects.current_dir.clone(),
     };
     let (name, mut change) = open_change(&mut today, &directory, is_named, args, global, projects)?;
 
+    // A new warning makes even an unedited stack count as touched. `--fail-on` can lower that threshold.
     let least = args.fail_on.map_or(Severity::Warning, |it| Severity::Warning.min(it.into()));
     let workspace = today.workspace.clone();
     // A row of `--last` says nothing about the stacks that its commit cannot affect.
@@ -54,6 +59,7 @@ pub(super) fn pairs(
 
     let mut rest = UnattributedChange::default();
     if !is_named {
+        // These are the deploy scripts that discovery could not follow.
         let unfollowed = projects.given_up(&directory)?;
         rest.skipped = skipped_pairs(&change, &unfollowed, name, &workspace);
         rest.gaps = gaps_of_change(&change, &pairs, &directory, projects)?;

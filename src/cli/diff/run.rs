@@ -1,4 +1,5 @@
-//! Compares all stacks of `diff`, decides the verdict, and prints the report. Every form of the command takes this path.
+//! Compares all stacks of `diff`, decides the verdict, and prints the report.
+//! Every form of the command takes this path.
 
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::analysis::verdict::{ExitPolicy, Objection};
@@ -54,6 +55,7 @@ pub(super) fn report(
         compare_all(sides, args, global, options)?;
     change.origin =
         (options.format == PlanFormat::Html).then(|| page_origin::describe("compared", new_side));
+    // The printed steps deploy the work tree, so add a note if the new side is another tree, as in `diff v1 v2`.
     if let Checkout::Side(tree) = new_side
         && change.has_steps()
         && !tree.is_in_work_tree()
@@ -74,13 +76,15 @@ pub(super) fn report(
     let verdict = verdict::of_command(&entries, options.policy);
     change.verdict_of_deploys = verdict::decide(&entries, ExitPolicy::DEPLOY);
 
+    // If there is nothing to report, suggest `diff --last`, which shows what earlier commits did.
     let has_no_changes =
         !has_differences && !change.has_effect() && verdict.status() == DeployStatus::Works;
     if has_no_changes && options.format == PlanFormat::Human && args.script.is_none() {
         change.notes.extend(history_tip::suggestion(".".as_ref()).map(str::to_owned));
     }
 
-    // A script that cannot be written fails the command. The report would have no verdict that says so.
+    // `--script` is only written for a deploy that passes. That comes before printing, because a failed write fails the
+    // command, which the report's verdict would not say.
     if let Some(script) = script
         && !verdict.fails()
     {

@@ -48,7 +48,8 @@ pub(super) fn swarm(args: &Arguments) -> Result<SwarmSelection, Error> {
     Ok(args.live.engine.explicit_selection()?)
 }
 
-/// Returns the deploy to write a script for. Fails unless one stack in one environment is compared with a running swarm.
+/// Returns the deploy to write a script for. Fails unless one stack in one environment is compared with a running
+/// swarm.
 fn only_deploy(pairs: &[StackPair]) -> Result<&StackDeploy, Error> {
     if !pairs.iter().all(|it| matches!(it.old, OldSideSource::Live(..))) {
         return Err(needs_swarm());
@@ -167,8 +168,8 @@ impl<'a> ScriptFile<'a> {
         })
     }
 
-    /// Writes the script of a `change`, and returns the sentences that the report says about it. Fails if its steps
-    /// cannot do what the deploy does.
+    /// Writes the shell script of `diff --script`, which deploys the one stack of the `change` in steps. Returns the
+    /// sentences that the report says about it. Fails if those steps cannot do what the deploy does.
     pub(super) fn write(&self, change: &ComparedChange) -> Result<Vec<String>, Error> {
         let stack = change.stacks.first();
         let Some(release) = stack.and_then(|it| it.release.as_ref()) else {
@@ -179,17 +180,17 @@ impl<'a> ScriptFile<'a> {
         }
 
         let text = release.script(&directory_of(None)?, &self.reviewed);
-        // Its hashes cover secrets.
+        // The script has hashes of values that include secrets, so only its owner may read it.
         write::private_verbatim(self.path, &overwrite::with_script_checksum(&text))?;
 
-        // The listing of the steps has the notes itself.
+        // If the report lists the steps, it prints their notes there.
         let is_listed = stack.is_some_and(|it| it.details.has_steps);
         let mut notes = if is_listed { Vec::new() } else { release.notes.clone() };
         let name = self.path.to_string_lossy();
         notes.push(match release.steps.len() {
             0 => format!("{name} has no steps, because nothing would change."),
             _ if is_listed => format!("{name} has these steps."),
-            // The script ends at its first stop.
+            // The script ends at the first step that waits for a person, so it does not finish the deploy.
             _ if release.first_stop().is_some() => {
                 format!("To go on with {}, run `sh {}`.", release.label, shell::argument(&name))
             }

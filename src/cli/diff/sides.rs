@@ -65,6 +65,7 @@ pub(super) fn sides(
     let workspace = Workspace::of(projects.texts.clone());
     let (old, mut deploys) = choose_stacks(old_file, words, args, projects, global)?;
     earlier_values::apply(&args.was, &mut deploys, &workspace)?;
+    // A report that shows the lines of configs must not print a file that any stack has as a secret.
     let secret_files = if args.shows_lines(global) {
         let others = projects.others(&deploys, args.stack.nodes.as_ref());
         files_of_secrets(deploys.iter().cloned().chain(others), &workspace)
@@ -75,6 +76,7 @@ pub(super) fn sides(
 
     // A single file is compared, so there is exactly one deploy.
     if let Some(mut old) = old {
+        // The values of `--was` belong to the old side.
         if let (OldSideSource::Revision { deploy: Some(earlier), .. }, [new]) =
             (&mut old, &deploys[..])
         {
@@ -120,6 +122,7 @@ pub(super) fn sides(
     let mut sides = against_swarm(deploys, &others, &workspace, args, global)?;
     sides.secret_files = secret_files;
     if args.compares_whole_swarm() {
+        // If discovery stopped at a limit, a running stack may have a file that was not found.
         sides.rest.gaps = projects.given_up(&projects.current_dir.clone())?.exceeded_limits();
     }
     Ok(sides)
@@ -313,10 +316,12 @@ fn read_swarm_as_old_side(
         })?;
         let workspace = Workspace::disk();
         for deploy in deploys {
+            // Keep what a snapshot cannot know about the nodes, such as their zones and shared paths.
             if args.stack.nodes.is_none() {
                 deploy.keep_inventory(&workspace);
             }
             deploy.swarm.nodes = Some(args.stack.nodes.as_ref().unwrap_or(path).clone());
+            // As for a running swarm, read the env files that Git ignores from this machine.
             deploy.options.absent_env_files = deploy::AbsentEnvFiles::ReadIfIgnored;
         }
         return Ok((
@@ -341,6 +346,7 @@ fn read_swarm_as_old_side(
 
     // Sort the lists, so that the report does not depend on the order in which the Engine has sent them.
     snapshot.sort();
+    // `--script` records the services as they run, so take them before their secrets are hidden.
     let running = match &snapshot.services {
         Some(services) if args.script.is_some() => RunningSpecs::of(services),
         _ => RunningSpecs::default(),

@@ -12,11 +12,16 @@ use crate::cli::init::hook_manager::HookManager;
 use crate::cli::init::hook_script::{COMMAND, runs_check};
 use crate::cli::outcome::Outcome;
 
-/// Installs the hook of the repository around `directory`. Is clean only if each commit then runs swarm-plan.
+/// Runs `init --hook`, which installs Git's `pre-commit` hook in the repository around `directory`.
+///
+/// If it cannot safely write the hook, as when a tool such as Husky manages it, it prints the manual steps instead. The
+/// outcome is only `Clean` if each commit then runs swarm-plan.
 pub(super) fn install(directory: &Path, out: &mut dyn Write) -> Result<Outcome, Error> {
     let refusal = |reason: &str| Error::usage(format!("cannot install the hook: {reason}"));
     let hook = CommitHook::locate(directory).map_err(|reason| refusal(&reason))?;
     let manager = HookManager::of(&hook);
+    // A hook that cannot find swarm-plan would block every commit. It must be on `PATH`, unless the hook manager finds
+    // it in `node_modules/.bin`.
     let is_found_by_manager = manager.as_ref().is_some_and(|it| it.finds_npm_programs)
         && hook.has_npm_program("swarm-plan");
     if !is_found_by_manager && let Some(reason) = why_hook_misses_program() {
@@ -25,6 +30,7 @@ pub(super) fn install(directory: &Path, out: &mut dyn Write) -> Result<Outcome, 
 
     let path = shown(hook.path.clone());
     let existing = hook.text();
+    // Either the hook runs swarm-plan itself, or it starts a manager whose configuration needs no addition for that.
     let is_installed = existing.as_deref().is_some_and(runs_check)
         || manager.as_ref().is_some_and(|it| it.is_installed && it.addition.is_none());
     if is_installed && hook.is_active() {

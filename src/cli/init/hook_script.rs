@@ -9,7 +9,8 @@ pub(super) fn runs_check(script: &str) -> bool {
         if is_check(line) {
             return true;
         }
-        // An indented line is probably in a branch. `exec 1>&2` only redirects the output.
+        // `exit` and `exec` end the script, except that `exec 1>&2` only redirects the output. An indented one is
+        // probably in a branch, and does not match, because its first word is empty.
         let is_redirection = |word: &str| word.contains(['<', '>']);
         let mut words = line.split([' ', ';']);
         match words.next() {

@@ -63,9 +63,9 @@ struct SavedField {
 
 /// Reads the fields of an object, with one entry for each edit.
 ///
-/// An edited command with an unknown word has two entries: from the running command to the new one with the running word
-/// filled in, and from that to the command as it is written. Releases differ in which word they fill in and how they mask
-/// it, so only the two ends are kept.
+/// An edited command with an unknown word has two entries: from the running command to the new one with the running
+/// word filled in, and from that to the command as it is written. Releases differ in which word they fill in and how
+/// they mask it, so only the two ends are kept.
 fn whole_edits<'de, D: Deserializer<'de>>(input: D) -> Result<Vec<SavedField>, D::Error> {
     let fields = Vec::<SavedField>::deserialize(input)?;
     let (open, mut edits): (Vec<_>, Vec<_>) =
@@ -142,13 +142,17 @@ impl SavedComparison {
             && step.part(|it| &it.changes).all(|it| self.is_same_change(it))
     }
 
-    /// Whether an object gets the same edits. If one of them depends on an unknown value, releases differ in what they
-    /// predict and in the order of the fields, so only the edits themselves are compared.
+    /// Whether an object, such as a service, gets the same edits now as in the file that `diff --output` saved. Also
+    /// collects the real values that the file hides, so that they can be compared with its hash.
     fn is_same_change(&mut self, change: &Counterparts<SavedChange>) -> bool {
         let Counterparts { saved, masked, unmasked } = change;
-        let is_open = saved.fields.iter().chain(&unmasked.fields).any(|it| it.outcome == UNKNOWN);
+        // Another release of swarm-plan may have saved the file, and releases predict different outcomes for an edit
+        // that depends on an unknown value. Such outcomes are not compared, except for whether Docker rejects the
+        // object.
+        let has_unknown_value =
+            saved.fields.iter().chain(&unmasked.fields).any(|it| it.outcome == UNKNOWN);
         let is_rejected = |it: &SavedChange| it.effect.outcome == Outcome::Fails.word();
-        let is_same_effect = if is_open && is_rejected(saved) == is_rejected(unmasked) {
+        let is_same_effect = if has_unknown_value && is_rejected(saved) == is_rejected(unmasked) {
             (&saved.effect.object, saved.effect.tasks)
                 == (&unmasked.effect.object, unmasked.effect.tasks)
         } else {
@@ -163,10 +167,12 @@ impl SavedComparison {
 
         self.collect_hidden(&saved.name, &unmasked.name);
         self.collect_sent(saved, &unmasked.sent);
+
+        // Releases also differ in the order of the fields, so match each saved edit with any current one that is left.
         let mut current: Vec<_> = masked.fields.iter().zip(&unmasked.fields).collect();
         for saved in &saved.fields {
             let same = current.iter().position(|&(masked, unmasked)| {
-                (is_open || saved.outcome == unmasked.outcome)
+                (has_unknown_value || saved.outcome == unmasked.outcome)
                     && self.is_same_edit(&Counterparts { saved, masked, unmasked })
             });
             let Some(index) = same else { return false };
@@ -178,8 +184,8 @@ impl SavedComparison {
     }
 
     fn is_same_edit(&self, field: &Counterparts<SavedField>) -> bool {
-        // What an old value hides depends on the snapshot and on the history of the clone. The service's version shows if it
-        // has changed.
+        // What an old value hides depends on the snapshot and on the history of the clone. The service's version shows
+        // if it has changed.
         let is_hashed = |old: &Value| *old == SAVED_AS_HASH || has_hash(old);
         let is_same_old = is_hashed(&field.saved.old)
             || is_hashed(&field.unmasked.old)
@@ -190,7 +196,8 @@ impl SavedComparison {
             && is_same_value(&field.part(|it| &it.new), self.new_masks)
     }
 
-    /// Keeps the `real` value if the `saved` one hides a part of it. A value with a hash was taken from the running service.
+    /// Keeps the `real` value if the `saved` one hides a part of it. A value with a hash was taken from the running
+    /// service.
     fn collect_hidden(&mut self, saved: &Value, real: &Value) {
         if has_mask(saved) && !has_hash(real) {
             self.hidden_values.masked.push(real.clone());

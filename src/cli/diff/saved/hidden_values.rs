@@ -1,5 +1,5 @@
-//! The hash with which saved changes notice that a hidden value was replaced, since all masks look alike. It also covers
-//! what the deploy sends for new objects, which the changes only name.
+//! The hash with which saved changes notice that a hidden value was replaced, since all masks look alike. It also
+//! covers what the deploy sends for new objects, which the changes only name.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -20,8 +20,8 @@ pub(super) struct HiddenValuesHash {
     salt: String,
     /// In base64.
     pbkdf2_sha256: String,
-    /// The parts of new objects that the hash covers, such as `content of config shop_site`. Those that were unknown are
-    /// left out, and the files of earlier releases have none.
+    /// The parts of new objects that the hash covers, such as `content of config shop_site`. Those that were unknown
+    /// are left out, and the files of earlier releases have none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     covers: Vec<String>,
 }

@@ -18,11 +18,12 @@ enum SavedPart<'a> {
     Hidden { asterisks: usize },
 }
 
-/// Splits a saved text at its masks. The asterisks in the schedule `* * * * *` or the pattern `**/*.log` are literal. A short
-/// password in a URL is not.
+/// Splits a text of saved changes into the parts that it shows and the runs of asterisks that mask secrets.
 fn parts(saved: &str) -> Vec<SavedPart<'_>> {
     let mut parts = Vec::new();
     for word in saved.split_inclusive(' ') {
+        // Fewer asterisks than `MASK` are literal, as in `* * * * *` or `**/*.log`. The exception is a short password
+        // in a URL, as in `redis://:**@db`, in a file that has one asterisk for each hidden character.
         let has_mask = word.contains(MASK) || (word.contains("://") && word.contains("*@"));
         let mut rest = word;
         while let Some(start) = rest.find('*').filter(|_| has_mask) {
