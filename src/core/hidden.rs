@@ -170,6 +170,8 @@ enum Resolved {
 
 impl Resolved {
     /// Returns the variables, labels and commands of all services into which a value of `environment` was substituted.
+    ///
+    /// Their places can show that such a value is a secret, as `DB_PASSWORD: ${VALUE}` does for `VALUE`.
     fn all(stack: &Stack, environment: &Environment) -> Vec<Self> {
         let set = stack.variables.iter().filter(|it| environment.contains_key(&it.name));
         let strings: BTreeSet<Span> = set.map(|it| it.place.span).collect();
@@ -239,7 +241,7 @@ impl ScannedFile {
         // Start with the values after a name such as `password`, and the tokens that have a known format.
         let mut found = secret::suspects(text);
         found.extend(secret::shapes(text));
-        // The stack has errors, so the checks of its parsed values may have missed a secret.
+        // If the stack has errors, the checks of its parsed values may have missed a secret.
         if self.is_misread {
             found.extend(inline_secrets_by_line(text));
             let leaks = exposure::in_file(self.source, text, Section::Config);
@@ -349,12 +351,12 @@ impl MaskingClues {
             }
         }
 
-        // Reports also quote `nodes.yml`, a deploy script or a config, and any line of those can have a secret.
-
-        for (other, _) in
-            sources.all().filter(|(id, _)| !self.files.is_empty() && !self.is_own_file(*id))
-        {
-            spans.extend(in_quoted_file(other, sources).spans);
+        // Reports also quote `nodes.yml`, a deploy script or a config, and any line of those can have a secret. The
+        // default clues, as for `--show-secrets`, have no stack files and must mask nothing.
+        if !self.files.is_empty() {
+            for (other, _) in sources.all().filter(|(id, _)| !self.is_own_file(*id)) {
+                spans.extend(in_quoted_file(other, sources).spans);
+            }
         }
         // Names stay readable: those of objects, and a value such as that of `DB_PASSWORD: DB_PASSWORD`.
         spans.retain(|it| {
@@ -368,7 +370,8 @@ impl MaskingClues {
         let searched = self.searched_secrets(sources, &spans, &values);
         let running = self.secrets_of_swarm(sources, &searched, &values);
         spans.extend(occurrences(sources, &searched, is_repetition));
-        // The answers of the Engine are a source too, and a text that is readable there would count as public.
+        // Mask every match of a running secret. The Engine's answers are among the sources, and a text that stays
+        // readable there would count as public.
         spans.extend(occurrences(
             sources,
             &running.iter().map(String::as_str).collect(),
@@ -380,34 +383,44 @@ impl MaskingClues {
             .with_ignored_values(sources)
     }
 
-    /// Returns the secrets of the running stack, which are masked wherever they appear. `searched` are such secrets of
-    /// the files, and `values` are masked unless a stack file has the same text.
+    /// Returns the secrets in the running services, such as the old value of a changed password, so that reports can
+    /// mask them wherever they appear.
+    ///
+    /// `searched` and `values` are the secrets of today's files and variables. What runs in their places is secret too.
     fn secrets_of_swarm(
         &self,
         sources: &Sources,
         searched: &BTreeSet<&str>,
         values: &[String],
     ) -> BTreeSet<String> {
+        // Without `private`, a report has no text from a swarm.
         let Some(private) = &self.private else { return BTreeSet::new() };
-        let is_masked = |text: &str| {
+        // A very short text also occurs in ordinary sentences. One that is written in a stack file is left to the
+        // searches of that file.
+        let should_mask = |text: &str| {
             text.len() >= SHORTEST_RUNNING
                 && !self.files.iter().any(|it| sources.get(it.source).text.contains(text))
         };
         let mut known = searched.clone();
-        known.extend(values.iter().map(String::as_str).filter(|it| is_masked(it)));
-
+        known.extend(values.iter().map(String::as_str).filter(|it| should_mask(it)));
         let mut secrets = self.running.secrets(&known);
+
+        // Add the passwords that were detected in the running specs. A plain word, or a part of the stack's names and
+        // images, is left out: masking it everywhere would reveal that it is the password.
         let is_searched = |password: &&String| {
+            // Reports show the common pieces of running text, such as short numbers, and so would show `4711/0815`.
             let passes_as_public =
                 has_common_piece(password) && !password.chars().all(char::is_alphabetic);
             (secret::is_distinctive(password) || passes_as_public)
                 && !self.names.contains(*password)
         };
         secrets.extend(self.running.passwords().iter().filter(is_searched).cloned());
-        // Each word of a passphrase can be an argument of its own.
+        // Each word of a passphrase can be an argument of its own, and would be shown if it looks common.
         let words = secrets.iter().flat_map(|it| it.split(' ')).filter(|it| has_common_piece(it));
         secrets.extend(words.map(str::to_owned).collect::<Vec<_>>());
-        secrets.retain(|it| is_masked(it));
+        secrets.retain(|it| should_mask(it));
+
+        // A stack file that was exported from the swarm has its private text, which the filter above would drop.
         secrets.extend(private.in_exported_file().cloned());
         secrets
     }

@@ -52,7 +52,8 @@ pub enum Limit {
 }
 
 impl Limit {
-    /// Returns the largest number that is still checked in full.
+    /// Returns the value of the limit: how many of its things, such as the rows of a matrix, are checked. These caps
+    /// bound the work on a huge input, and a report names what exceeds them under "Not checked".
     pub const fn most(self) -> usize {
         match self {
             Self::CallDepth | Self::Proxies => 8,
@@ -71,6 +72,7 @@ impl Limit {
             Self::TraefikSettings => 4_000,
             Self::UpdatedTasks => 20_000,
             Self::Calls => 200_000,
+            // This one counts the bytes that following a script copies.
             Self::ScriptWork => 32 << 20,
         }
     }

@@ -35,7 +35,8 @@ impl<V: Clone> Memo<V> {
         Self(Mutex::new(Results { by_text, bytes: 0, max_bytes }))
     }
 
-    /// Returns the result for a text. `compute` must depend on nothing else. Other threads do not wait for it.
+    /// Returns the cached result for a `text`, or calls `compute` and caches that. `compute` must depend on nothing but
+    /// the text. It runs without the lock, so other threads do not wait for it.
     pub fn of(&self, text: &[u8], compute: impl FnOnce() -> V) -> V {
         let lock = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(known) = lock().by_text.get(text) {
@@ -45,6 +46,7 @@ impl<V: Clone> Memo<V> {
         let value = compute();
 
         let mut results = lock();
+        // Forget everything when the cache is full, to limit the memory of a long run such as an editor's.
         if results.bytes > results.max_bytes {
             results.by_text.clear();
             results.bytes = 0;

@@ -103,9 +103,8 @@ impl Snapshot {
     /// Shrinks the snapshot by removing the task specs that add nothing. The Engine lists a full `Spec` with every
     /// task, which is usually a copy of its service's `TaskTemplate`.
     ///
-    /// Up-to-date tasks lose their specs, and so do ended tasks. But if a task of a service has an error or has exited,
-    /// its ended tasks of other versions keep their specs, to identify the versions that failed and those that worked.
-    /// So do those of a service whose mounts or paths have changed, to show where its data was.
+    /// A spec stays only if it differs from that template. That of an ended task must also be needed to explain what
+    /// happened to its service.
     pub(crate) fn keep_old_task_specs(&mut self) {
         let templates: FxHashMap<String, &Value> = (self.services.iter().flatten())
             .filter_map(|it| Some((text(it, "/ID"), it.pointer("/Spec/TaskTemplate")?)))
@@ -117,6 +116,8 @@ impl Snapshot {
                 own["Mounts"] != current["Mounts"] || !paths(own).eq(paths(current))
             })
         };
+        // After an error or an exit, the specs of ended tasks show which versions failed and which worked. After a
+        // change of mounts or paths, they show where the data was.
         let needing_history = self.services_with_task(|it| {
             !text(it, "/Status/Err").is_empty()
                 || it["Status"]["State"] == "complete"
@@ -143,15 +144,11 @@ impl Snapshot {
         self.task_specs = self.services.is_some() && self.tasks.is_some();
     }
 
-    /// Removes the times of tasks and services, except those that tell which task followed which, and whether a service
-    /// was deployed while a task was pending.
-    ///
-    /// This is one step of reducing the Engine's answers to what a snapshot needs. A task's `CreatedAt` stays if its
-    /// service has a task that is not simply running, and a service's `UpdatedAt` if it has a pending one, or if it was
-    /// ever updated, which a deploy can undo.
+    /// Shrinks the snapshot by removing the timestamps of tasks and services that no later check reads.
     fn keep_needed_times(&mut self) {
         let waiting = self.services_with_task(|it| it["Status"]["State"] == "pending");
-        // The task of a dead node is still listed as running after Swarm has replaced it.
+        // `CreatedAt` tells which task followed which, so it only matters if one is not simply running. The desired
+        // state counts too: the task of a dead node is still listed as running after Swarm has replaced it.
         let with_history = self.services_with_task(|it| {
             it["Status"]["State"] != "running" || it["DesiredState"] != "running"
         });
@@ -167,6 +164,8 @@ impl Snapshot {
             }
         }
 
+        // `UpdatedAt` tells whether a service was deployed while a task was pending. With a `PreviousSpec`, it also
+        // tells whether a deploy that restores that spec reverts a recent update.
         for service in self.services.iter_mut().flatten() {
             if !waiting.contains(&text(service, "/ID"))
                 && service["PreviousSpec"].is_null()

@@ -196,7 +196,10 @@ pub fn tag_of(image: &str) -> &str {
     tag(image).unwrap_or("latest")
 }
 
-/// Whether two texts can be equal, judged by what precedes the first `*` and follows the last.
+/// Whether two names from scripts may be the same, if `*` stands for a part that is unknown, such as a variable.
+///
+/// For example, `web-*` may be `web-1`, but not `worker-*`. Only the text before the first `*` and after the last one
+/// is compared.
 pub fn may_equal(one: &str, other: &str) -> bool {
     fn ends(text: &str) -> (&str, &str) {
         (text.split('*').next().unwrap_or(text), text.rsplit('*').next().unwrap_or(text))

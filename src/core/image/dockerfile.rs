@@ -101,17 +101,24 @@ impl Stage {
         Self { name, config, ..Self::default() }
     }
 
+    /// Updates the stage's settings for one instruction, such as `EXPOSE 80`. The caller handles `FROM` and `ARG`.
     fn apply(&mut self, keyword: &str, arguments: &str) {
+        // These can add a program such as `curl`, either to the image or when a container starts.
         if matches!(keyword, "ADD" | "CMD" | "COPY" | "ENTRYPOINT" | "RUN") {
             self.config.absent_programs.retain(|it| !may_install(keyword, arguments, it));
         }
+        // Record whether the command is set in a later stage than the health check. The check may then have been
+        // written for another program.
         if matches!(keyword, "CMD" | "ENTRYPOINT" | "HEALTHCHECK") {
-            self.inherits_check &= keyword != "HEALTHCHECK";
+            if keyword == "HEALTHCHECK" {
+                self.inherits_check = false;
+            }
             self.config.starts_in_later_stage = self.inherits_check;
         }
 
         match keyword {
             "ADD" | "COPY" => {
+                // Next.js writes its standalone server to this directory.
                 self.config.has_next_server |= arguments.contains(".next/standalone");
                 self.record_copy(arguments);
             }
@@ -212,16 +219,20 @@ fn may_install(keyword: &str, arguments: &str, program: &str) -> bool {
     }
 }
 
-/// Whether `COPY` or `ADD` writes more than scripts and data to a directory that has programs.
+/// Whether the `arguments` of `COPY` or `ADD` may install programs without naming them, as in
+/// `COPY --from=tools /out/ /usr/bin/`.
 fn may_copy_programs(arguments: &str) -> bool {
     let is_separator = |it: char| it.is_whitespace() || "\"',;&|()[]".contains(it);
     let words: Vec<_> = arguments.split(is_separator).filter(|it| !it.is_empty()).collect();
     let Some((target, sources)) = words.split_last() else { return false };
 
-    let has_programs = matches!(
+    let is_program_directory = matches!(
         target.trim_end_matches(['/', '.']),
         "/bin" | "/sbin" | "/usr" | "/usr/bin" | "/usr/local" | "/usr/local/bin"
-    ) || matches!(*target, "/" | "/.");
+    );
+    // A tree that is copied to the root can have such directories.
+    let is_root = matches!(*target, "/" | "/.");
+    // Neither an option such as `--chown=app` nor a single script or data file brings a program such as `curl`.
     let is_harmless = |word: &&str| {
         word.starts_with("--")
             || matches!(
@@ -229,7 +240,7 @@ fn may_copy_programs(arguments: &str) -> bool {
                 Some((_, "jar" | "js" | "json" | "py" | "sh" | "txt"))
             )
     };
-    has_programs && !sources.iter().all(is_harmless)
+    (is_program_directory || is_root) && !sources.iter().all(is_harmless)
 }
 
 /// Whether no command that installs packages has a variable, a substitution or a pattern.

@@ -76,8 +76,12 @@ fn release(image: &str) -> Option<&str> {
 /// the image from reading the file.
 pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
     let rows = rows_for(image, variable);
+    // Each row holds from its version until that of the next one.
     let current = rows.iter().rfind(|it| !it.is_later_than(image));
+    // An image that is older than the first row is known to lack that row's file variable, if the row has one.
     let row = current.or_else(|| rows.first().filter(|it| !it.file.is_empty()))?;
+    // Such an old image ignores the variable, and so does a variant without the script that reads it. `not` has the
+    // name that users would expect to work.
     if current.is_none() || lacks_file_variables(image) {
         let (both, not) = (Both::Unknown, Some(row.file));
         return Some(FileVariable {

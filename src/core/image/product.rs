@@ -77,10 +77,10 @@ pub struct RecognizedImage<'a> {
 }
 
 /// Looks up an image, which may include a registry, tag and digest. Returns `None` if it is not in
-/// the table. The image can also be in a cache, or be a copy in a private registry.
+/// the table of well-known programs. The image can also come from a mirror, or be a copy in a private registry.
 pub fn recognize_image(image: &str) -> Option<RecognizedImage<'_>> {
     thread_local! {
-        /// The latest answers, without their tags. Most rules ask about each service.
+        /// Caches the latest answers, without their tags, because most rules ask about each service.
         static ANSWERS: RefCell<FxHashMap<String, Option<RecognizedImage<'static>>>> = RefCell::default();
     }
 
@@ -114,35 +114,38 @@ fn look_up(image: &str) -> Option<RecognizedImage<'static>> {
     let ImageRow { program, product } = rows.for_tag(rows.usual.program.release(name, tag));
 
     let is_copy = public.is_none();
-    if is_copy && !name.contains('/') {
-        // A name with a namespace, such as `grafana/grafana`, is specific enough. A bare one, such as `nginx`, may be
-        // the user's own application, named after the server that it is built on. So the tag must be a version that the
-        // product has: `registry.example.org/postgres:17` is accepted, and `:latest` is not. If the tag has a version
-        // but the product's releases are not known, accept a product that has client ports in the table, as a data
-        // store does, since applications are rarely named after those.
-        let is_same_product = is_release(name, tag).unwrap_or(!product.ports.is_empty());
-        if !is_same_product {
-            return None;
-        }
+    if is_copy && !is_plausible_copy(name, tag, product) {
+        return None;
     }
 
-    // `newest` is the major version that a pull gets today, such as for `postgres:latest`. It needs a tag that moves to
-    // each new version, and no digest, which would pin one. It is only known for the original image, the first name in
-    // its row, and not for a copy or another publisher's build.
+    // A pull of `postgres:latest` gets the newest major version, unless a digest pins another. That version is only
+    // known for the original image, the first name in its row, and not for a copy or another publisher's build.
     let has_digest = image.contains('@');
-    let newest = program.newest.as_ref().filter(|newest| {
+    let follows_newest = program.newest.as_ref().is_some_and(|newest| {
         let is_moving =
             tag.is_none_or(|tag| tag == "latest" || newest.tags.iter().any(|it| it == tag));
         let is_original = || !is_copy && program.names[0] == name;
         is_moving && !has_digest && is_original()
     });
+    let newest = if follows_newest { program.newest_major_on(None) } else { None };
 
     // The tag selects a variant, such as `alpine`. A digest alone, or a tag with a variable, does not show which.
     // `open_variants` then has all of them.
     let is_variant_unknown = tag.map_or(has_digest, |it| it.contains('$'));
-    let newest = newest.and_then(|_| program.newest_major_on(None));
     let open_variants = is_variant_unknown.then_some(rows);
     Some(RecognizedImage { product, program, tag: None, newest, name, is_copy, open_variants })
+}
+
+/// Whether a private image with this `tag` is likely a copy of the public image `name`. It could instead be the user's
+/// own application, named after the server that it is built on, such as `registry.example.org/nginx:latest`.
+fn is_plausible_copy(name: &str, tag: Option<&str>, product: &Product) -> bool {
+    // A name with a namespace, such as `grafana/grafana`, is specific enough.
+    if name.contains('/') {
+        return true;
+    }
+    // Otherwise, the tag must be a version that the product has, as in `postgres:17`. If its releases are not known,
+    // accept any version of a product with client ports, such as a data store. Applications rarely have those names.
+    is_release(name, tag).unwrap_or(!product.ports.is_empty())
 }
 
 /// Returns the newest major version of an image if its tag follows that version. Returns `None` if

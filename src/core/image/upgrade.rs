@@ -121,9 +121,10 @@ impl Upgrade {
         steps.filter(|it| from < *it && *it < to).min()
     }
 
-    /// Returns why some release of `new` might not start with the data of `old`. Ask [`Self::jump`] first.
+    /// Returns why the image `new` might not start with the data of `old`, although [`Self::jump`] has found no certain
+    /// failure. A tag such as `8` or `latest` can mean several releases, and only some of them may fail.
     ///
-    /// An old tag without a version counts as `last_read`, so that pinning it to that series passes.
+    /// `last_read` is the newest release that our table of programs knows.
     pub fn possible_jump(
         &self,
         old: ReleaseRange,
@@ -132,14 +133,15 @@ impl Upgrade {
     ) -> Option<PossibleJump> {
         let [newest_known, ..] = last_read.0;
         let (written, read) = match (shared_numbers(old), shared_numbers(new)) {
-            // Both tags move, so the change adds no risk.
+            // Neither tag has a version, so both follow the newest release, and the change adds no risk.
             (None, None) => return None,
             (Some(written), None) => {
                 let from = self.series_of(&written)?;
-                // This is the first version that no program reaches in one step.
+                // A new tag such as `latest` will one day be two major versions ahead. Try whether that step works.
                 let later = from.major.max(newest_known).saturating_add(2);
                 return self.jump(&written, &[later]).map(|_| PossibleJump::LaterReader { from });
             }
+            // An old tag without a version counts as the newest known one, so that pinning it to that version passes.
             (written, Some(read)) => (written.unwrap_or_else(|| vec![newest_known]), read),
         };
 
@@ -149,12 +151,25 @@ impl Upgrade {
         if to.precedes(from) || self.jump(&written, &read).is_some() {
             return Some(PossibleJump::OtherWriter { from, to });
         }
+        self.unknown_step_back(&written, &read, last_read)
+    }
 
-        // Beyond the table, any minor version can have a new format. With dumps, the second number is the patch.
-        let minor_series = |numbers: &[u32]| Some([*numbers.first()?, *numbers.get(1)?]);
-        let (from, to) = (minor_series(&written)?, minor_series(&read)?);
-        let is_unknown_step_back =
-            self.by != Method::Dump && to < from && last_read.0[..2] < from[..];
+    /// Returns a possible failure for a downgrade from the version `written` to an older minor version `read`, if the
+    /// former is newer than `last_read`. Our table ends there, so any later minor version can have a new data format.
+    fn unknown_step_back(
+        &self,
+        written: &[u32],
+        read: &[u32],
+        last_read: LastRead,
+    ) -> Option<PossibleJump> {
+        // For a program that upgrades by dumps, such as PostgreSQL, the second number is only the patch.
+        if self.by == Method::Dump {
+            return None;
+        }
+
+        let major_and_minor = |numbers: &[u32]| Some([*numbers.first()?, *numbers.get(1)?]);
+        let (from, to) = (major_and_minor(written)?, major_and_minor(read)?);
+        let is_unknown_step_back = to < from && last_read.0[..2] < from[..];
         let [from, to] = [from, to].map(|[major, minor]| Series {
             major,
             minor: Some(minor),

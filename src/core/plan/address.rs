@@ -164,7 +164,8 @@ pub(super) fn addresses(
     let stack = services.iter().filter(|it| it.key.is_some()).map(|it| it.spec);
     let mut networks = AddressUsage::of_services(services).around(stack, specs, cluster);
 
-    // A plan must not fail because of a size that is only assumed.
+    // An external network whose subnet is unknown is assumed to have the default size. If that is too small, make the
+    // size unknown, so that the plan doesn't fail because of a guess.
     for network in &mut networks {
         if network.has_unknown_subnet(specs) && network.is_short_in_update() {
             network.size = None;

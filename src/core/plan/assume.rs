@@ -11,8 +11,7 @@ use crate::swarm::convert::id_of;
 use crate::swarm::spec::{Data, ServiceSpec, Specs};
 use crate::swarm::unknown::{ServiceUnknowns, UnknownSpecPart, fill, is_within, may_equal};
 
-/// Replaces each unknown value in `specs` by that of `running`, if it can have that value. The facts of
-/// a service keep what was written. `earlier` has the facts of `running`, if it comes from stack files.
+/// Fills in each unknown value in `specs` from the `running` swarm, if it can have the value that runs.
 ///
 /// For example, the file has `image: app:${TAG}`, the value of `TAG` is unknown, and `app:1.4` runs. Comparing
 /// the two texts would predict a restart that may never happen, so the spec gets `app:1.4`.
@@ -60,8 +59,11 @@ pub fn assume(
     }
 }
 
-/// Replaces each string that [`assume`] has taken from the `revealed` swarm by its form in the `hashed` one. The `written`
-/// specs have the strings that come from the files.
+/// Hashes the values that [`assume`] has copied from running services into the `assumed` specs. They may be secrets,
+/// which a report must not print.
+///
+/// `revealed` is the swarm that they came from, and `hashed` is the same swarm with hashes for its possible secrets.
+/// `written` has the specs as the stack files give them.
 pub fn hash_assumed_values(
     assumed: &mut Specs,
     written: &Specs,
@@ -78,6 +80,7 @@ pub fn hash_assumed_values(
         let mut replacements: BTreeMap<_, _> =
             strings(&mut revealed).into_iter().zip(strings(&mut hashed)).collect();
         replacements.retain(|plain, hash| **plain != **hash);
+        // A string that the files have too was not copied from the swarm.
         for text in strings(&mut written) {
             replacements.remove(&text);
         }

@@ -67,6 +67,7 @@ pub fn too_many_tasks(specs: Vec<&ServiceSpec>, cluster: &Cluster) -> Option<Str
         return None;
     }
 
+    // Count again by service. Each needs the larger of its running and its wanted tasks.
     let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
     for task in cluster.tasks.iter().flatten() {
         *counts.entry(&task.service.value).or_default() += task.count;

@@ -26,8 +26,11 @@ impl Crash {
     }
 }
 
-/// Simulates the crashing update. With `failure_action: rollback`, Swarm can restart a failed task
-/// before or after it begins the rollback, so this tries both and reports the lower availability.
+/// Returns what happens if `service` is updated to a version that crashes. `old` has its earlier specs, and `simulate`
+/// plays that update with one way to make Swarm's random choices.
+///
+/// With `failure_action: rollback`, Swarm can restart a failed task before or after it begins the rollback, so this
+/// tries both and reports the lower availability.
 pub(super) fn crash(
     old: &[&ServiceSpec],
     service: &PlannedService,

@@ -243,6 +243,7 @@ impl DeployInput<'_> {
         let initial_specs = services().map(|running| {
             let name = running.name.value.as_str();
             match self.existing.get(name).filter(|service| service.refused.is_none()) {
+                // The simulation plays this update, so it starts from the old spec.
                 Some(service) if needs_update(service, targets[name]) => &service.spec,
                 // The change replaces no task, so the new spec can apply from the start.
                 Some(_) => targets[name],

@@ -198,7 +198,8 @@ pub fn is_default(field: &str, value: &Value) -> bool {
     }
 }
 
-/// Returns how the items of a list or map field are identified, or `None` for other fields.
+/// Says how a diff matches the old and new items of a list or map in the Engine API, such as mounts by their `Target`.
+/// `field` is a path such as `TaskTemplate.ContainerSpec.Mounts`. Returns `None` if its items have no keys.
 pub fn keyed(field: &str) -> Option<Keyed> {
     let last = field.rsplit('.').next().unwrap_or_default();
     match last {
@@ -211,6 +212,7 @@ pub fn keyed(field: &str) -> Option<Keyed> {
         "Ports" => Some(Keyed::Ports),
         "Secrets" | "Configs" => Some(Keyed::By(&["File.Name"])),
         "Ulimits" => Some(Keyed::By(&["Name"])),
+        // The list of subnets in a network's `IPAM`.
         "Config" => Some(Keyed::By(&["Subnet"])),
         "GenericResources" => Some(Keyed::By(&[
             "DiscreteResourceSpec.Kind",

@@ -69,7 +69,8 @@ fn why(service: &PlannedService, schedule: &Schedule, scheduled: &Scheduled) -> 
 
     // Only replicas are distributed among the nodes. A global service has one task for each.
     if matches!(service.spec.mode, Mode::Replicated(_) | Mode::ReplicatedJob(_)) {
-        // A full node explains an uneven spread if it has no task while another has, or is at least two behind.
+        // Mention a full node only if it explains an uneven spread: it has no task while another has, or is at least
+        // two behind. Being one behind is normal when the replicas don't divide evenly.
         let has_less = |room: &Room| room.own_tasks == 0 || room.own_tasks + 1 < most_tasks;
         full.retain(|room| most_tasks > 0 && has_less(room));
         why.full = pending::grouped(full.iter().map(|it| schedule.verdict(scheduled, it.node)));

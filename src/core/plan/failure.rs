@@ -157,6 +157,7 @@ impl Plan<'_> {
                 .iter()
                 .map(|it| ((it.slot, Some(it.from)), &it.outcome))
                 .collect();
+            // Move each task that found a new node, and drop those that are left on a lost one.
             service.tasks.retain_mut(|task| {
                 if let Some(Outcome::To(node)) = outcomes.get(&(task.slot, task.node)) {
                     task.node = Some(*node);
@@ -299,15 +300,16 @@ fn zone_and_host_losses(cluster: &Cluster, policy: &Policy) -> Vec<Lost> {
 }
 
 /// Returns the fate of a task whose node is down or drained, or `None` if it keeps running. `next` is
-/// the replacement in its slot.
+/// the replacement in its slot, or `None` if the restart policy allows none.
 fn outcome(mode: &Mode, has_quorum: bool, kind: LossKind, next: Option<&Next>) -> Option<Outcome> {
     if !has_quorum {
         return Some(Outcome::NoQuorum);
     }
 
     match mode {
-        // On a drained node, a job's task runs to completion.
+        // Swarm doesn't move a job's task. It waits for a node that is down, and lets it finish on a drained one.
         Mode::ReplicatedJob(_) => (kind == LossKind::Down).then_some(Outcome::NotMoved),
+        // A global task belongs to its node, and has no replacement on another.
         Mode::Global(_) | Mode::GlobalJob(_) => Some(Outcome::Gone),
         Mode::Replicated(_) => Some(match next {
             Some(Next::On(node)) => Outcome::To(*node),
@@ -447,12 +449,13 @@ impl<'t, 'a> FailureSimulator<'t, 'a> {
             });
         }
 
-        // Sum up how many tasks run right after the loss, and how many once the others have moved. `back_after` is the
-        // time until then, in milliseconds.
-        // A global job that has run on all its nodes is not down without them.
+        // A global job is meant to end, so losing all of its tasks must not count as an outage.
         let is_finished = matches!(service.spec.mode, Mode::GlobalJob(_)) && lost_count == *before;
         if lost_count > 0 && !is_finished {
+            // `at_once` tasks run right after the loss, and `after` once the others have moved.
             let at_once = before - lost_count;
+            // The time until then depends on when Swarm notices the loss: immediately for a drain, and latest if the
+            // managers must first elect a new leader.
             let slowest = match self.settled.facts.reported.leader {
                 Some(leader) if down.contains(&leader) => LossKind::LeaderDown,
                 _ if down.is_empty() => LossKind::Drained,

@@ -45,8 +45,10 @@ impl Outage {
             // A replacement starts without the data in a named volume or a bind mount of the lost node.
             _ if moves.iter().any(|it| plan.starts_with_empty_volume(it)) => Self::WithoutData,
             _ if moves.iter().any(DisplacedTask::leaves_data) => Self::WithoutHostPath,
+            // The service stays down, because its restart policy allows no replacement, or none can be scheduled.
             0 if moves.iter().any(|it| it.outcome == Outcome::NotRestarted) => Self::NotRestarted,
             0 => Self::UntilNodeReturns,
+            // All its tasks were on the lost nodes, but replacements start.
             _ if hit.at_once == 0 => Self::UntilReplaced,
             // Fewer tasks run than before. That says nothing about the service if the managers have lost their quorum
             // and replace no task at all. A global service is expected to lose its task with the node.
@@ -80,8 +82,9 @@ impl GuessedPlacement {
     /// nodes might then hit it. Returns `None` if it has tasks on several nodes, or can only be where the plan has it.
     fn of(service: &PlannedService, plan: &Plan) -> Option<Self> {
         let candidates = &service.why.as_ref()?.candidates;
-        // For a constraint such as `node.hostname == ${DB_NODE}`, the simulation has assumed a value.
         let assumed = &plan.facts.of(service.spec).assumed_constraints;
+        // All tasks are on one node in two cases. A constraint such as `node.hostname == ${DB_NODE}` pins them, and the
+        // simulation has assumed its value. Or the service has a single replica.
         let is_pinned = !assumed.is_empty() && candidates.len() == 1;
         let is_single = service.wanted() == 1 && !service.spec.mode.is_per_node();
         if !(is_single || is_pinned) {
@@ -126,8 +129,8 @@ fn is_large_enough(node: u32, service: &PlannedService, plan: &Plan) -> bool {
     load.cpus.total.is_none_or(|it| it >= cpus) && load.memory.total.is_none_or(|it| it >= memory)
 }
 
-/// Whether a task of `service` stays pending after a failure, and one of the `rivals` reserves the same kind of resource
-/// on a node that it could use.
+/// Whether one of the `rivals` may be to blame that a task of `service` finds no room after a `failure`. A report about
+/// the rivals then mentions that service too. All are indexes into the plan's services.
 fn is_crowded_out(service: usize, rivals: &[usize], plan: &Plan, failure: &Failure) -> bool {
     let lacks_resources =
         || failure.moves_of(service).iter().any(|it| it.outcome.lacks_resources());
@@ -148,6 +151,7 @@ fn is_crowded_out(service: usize, rivals: &[usize], plan: &Plan, failure: &Failu
             Outcome::To(node) => Some(node),
             _ => None,
         });
+        // The rival must reserve the same kind of resource, such as memory, on a node that the waiting task could use.
         amounts.any(|(held, needed)| held > 0 && needed > 0)
             && rival.tasks.iter().filter_map(|it| it.node).chain(new_nodes).any(could_use)
     })
@@ -238,7 +242,7 @@ impl FailureModel {
         let rivals: Vec<_> =
             selected.iter().copied().filter(|it| reserves(plan.services[*it].spec)).collect();
         for failure in failures.iter_mut().chain(&mut what_if) {
-            // A hit is a service that has tasks on the lost nodes.
+            // A hit is a service that has tasks on the lost nodes. With merely fewer tasks, it keeps serving.
             let stops = |hit: &Hit| {
                 Outage::of(plan, failure, hit).is_some_and(|it| it != Outage::FewerTasks)
             };
@@ -246,6 +250,7 @@ impl FailureModel {
                 concerned.contains(&hit.service)
                     && (stops(hit) || has_only_closed_ports(plan, failure, hit))
             };
+            // A service of another stack is shown only if a selected one takes its room, or suffers from its outage.
             let (kept, omitted): (Vec<&Hit>, Vec<&Hit>) = failure.hits.iter().partition(|&hit| {
                 selected.contains(&hit.service)
                     || is_crowded_out(hit.service, &rivals, plan, failure)
@@ -340,7 +345,7 @@ impl FailureModel {
         }
 
         // A service behind proxies is cut off if the loss takes every task of all of them. `unrelated` services are
-        // outside the stacks that the report is about.
+        // those that the stacks of the report neither have nor need.
         let is_down = |service: &usize| failure.hit_of(*service).is_some_and(|it| it.at_once == 0);
         let routed = self
             .links

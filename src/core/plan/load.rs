@@ -52,6 +52,7 @@ pub(super) fn loads(
         for task in service.tasks.iter().filter(|it| is_running(it)) {
             let Some(load) = task.node.and_then(|it| loads.get_mut(it as usize)) else { continue };
             load.tasks += 1;
+            // A memory limit of 0 means that there is none.
             load.unlimited += u32::from(memory == 0);
             load.cpus.add(demand.nano_cpus, cpus);
             load.memory.add(demand.memory_bytes, memory);

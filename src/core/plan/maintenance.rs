@@ -90,6 +90,8 @@ impl Plan<'_> {
         let mut without_data = BTreeSet::new();
         for node in nodes {
             let mut drain = swarm.simulate_drain(node, &self.quorum, conditions);
+            // If a service has several replicas and all are on this node, the drain would leave none running
+            // (`at_once`). Spreading them beforehand avoids that downtime, and changes what the drain does.
             let piled_up = drain.hits.iter().filter(|it| it.at_once == 0 && it.after > 1);
             let piled_up = piled_up
                 .map(|it| it.service)
@@ -368,7 +370,9 @@ fn apply_moves(service: &mut PlannedService, moves: &[DisplacedTask]) {
                 task.node = None;
                 task.fate = TaskDisposition::Pending(None);
             }
+            // The task stops without a successor: it is global, or its restart policy allows none.
             Some(Outcome::Gone | Outcome::NotRestarted) => task.fate = TaskDisposition::Leaving,
+            // Swarm leaves the task where it is: the managers have no quorum, it is a job's, or its node is not lost.
             Some(Outcome::NoQuorum | Outcome::NotMoved) | None => {}
         }
     }

@@ -181,9 +181,9 @@ pub fn plan<'a>(request: &Request<'a>) -> Plan<'a> {
 /// [`plan`], it can plan several `stacks` that share a swarm. The specs of the request supply the networks
 /// and the facts of all.
 ///
-/// `search` has the best order in which to deploy
-/// the services. `is_shown` takes the full name of a service, and says whether its update is simulated. `watch`
-/// receives the progress. For a very large swarm the plan is *abridged*: it skips the slower simulations.
+/// `search` has the best order in which to deploy the services. `is_shown` takes the full name of a service, and says
+/// whether its update is simulated. `watch` receives the progress. For a very large swarm the plan is *abridged*: it
+/// skips the slower simulations.
 pub fn full<'a>(
     request: &Request<'a>,
     stacks: &DeployedStacks<'a>,

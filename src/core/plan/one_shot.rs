@@ -39,15 +39,16 @@ impl OneShot {
             return Some(Self::Job);
         }
 
-        // Searching for callers is slow, and can only disprove a one-shot, so it comes last.
         let expectation = TaskExpectation::of_spec(spec);
         let kind = if is_cron_job(spec) || restarts_on_schedule(spec, expectation) {
             Self::Scheduled
         } else if expectation.lifetime == Lifetime::OneShot {
+            // With the default `condition: any`, Swarm starts a migration again even after it succeeds.
             if expectation.always_restarts { Self::Repeats } else { Self::Once }
         } else {
             return None;
         };
+        // Searching for callers is slow, and can only disprove a one-shot, so it comes last.
         (Lifetime::of_spec(spec, all) != Lifetime::Server).then_some(kind)
     }
 }

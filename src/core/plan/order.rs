@@ -42,7 +42,7 @@ pub(super) fn waits(
     options: &Options,
     matters: &OrderMatters,
 ) -> Option<Waits> {
-    // The result also depends on Swarm's random choice among equal nodes, so the order alone may not reproduce it.
+    // If the result also depends on Swarm's random choice among equal nodes, the order alone may not reproduce it.
     if matters.is_luck {
         return None;
     }
@@ -92,25 +92,23 @@ pub(super) fn remedies(
 ) -> Vec<Remedy> {
     let fixes = OrderFixes { wanted, positions, cluster, options, shared_paths };
     let schedule = scheduler::schedule(wanted, cluster, options);
-    // Each remedy repeats the search of orders, which is too slow above `MAX_SIZE` nodes and tasks.
     let size =
         cluster.nodes.len() + schedule.services.iter().map(|it| it.tasks.len()).sum::<usize>();
 
     // Only the simple case is searched: one service waits, and a better order places every task.
-    let &[(affected, _)] = matters.waiting.as_slice() else { return Vec::new() };
-    if matters.better_pending != 0 || size > MAX_SIZE {
+    let &[(service, _)] = matters.waiting.as_slice() else { return Vec::new() };
+    if matters.better_pending != 0 {
+        return Vec::new();
+    }
+    // Each remedy repeats the search of orders, which is too slow in a large swarm.
+    if size > MAX_SIZE {
         return Vec::new();
     }
 
-    let mut remedies = Vec::new();
-    let mut add_remedy = |fix: Option<Fix>| {
-        // `leaves` is the number of tasks that stay pending with the remedy.
-        remedies.extend(fix.map(|fix| Remedy { fix, leaves: 0 }));
-    };
-    // Each `fixes` method searches the orders again with its change, and suggests it only if all tasks fit. First, try
-    // a constraint that keeps another service off a node that the affected one needs.
-    add_remedy(fixes.keep_off(affected, &schedule));
+    // Try a constraint that keeps another service off a node that the waiting one needs.
+    let keep_off = fixes.keep_off(service, &schedule);
 
+    // Try smaller reservations. `reserve` returns the current amount, and the largest one that always fits.
     let cpus =
         Reservable { step: CPU_STEP, get: |it| it.nano_cpus, set: |it, to| it.nano_cpus = to };
     let memory = Reservable {
@@ -118,24 +116,17 @@ pub(super) fn remedies(
         get: |it| it.memory_bytes,
         set: |it, to| it.memory_bytes = to,
     };
-    // Then try smaller reservations. `reserve` returns the current amount, and the largest one that always fits.
-    let service = affected;
-    add_remedy(fixes.reserve(affected, &cpus).map(|(now, most)| Fix::CpusOf {
-        service,
-        now,
-        most,
-    }));
-    add_remedy(fixes.reserve(affected, &memory).map(|(now, most)| Fix::MemoryOf {
-        service,
-        now,
-        most,
-    }));
+    let fewer_cpus =
+        fixes.reserve(service, &cpus).map(|(now, most)| Fix::CpusOf { service, now, most });
+    let less_memory =
+        fixes.reserve(service, &memory).map(|(now, most)| Fix::MemoryOf { service, now, most });
 
-    // Last, try deploying the affected service on its own, before the others.
-    if fixes.is_safe_first(affected) {
-        add_remedy(Some(Fix::DeployFirst { service: affected }));
-    }
-    remedies
+    // Try deploying the waiting service on its own, before the others.
+    let deploy_first = fixes.is_safe_first(service).then_some(Fix::DeployFirst { service });
+
+    // A fix is only found if all tasks fit with it, so each `leaves` none pending.
+    let found = [keep_off, fewer_cpus, less_memory, deploy_first].into_iter().flatten();
+    found.map(|fix| Remedy { fix, leaves: 0 }).collect()
 }
 
 impl OrderFixes<'_> {

@@ -41,6 +41,10 @@ impl Plan<'_> {
         self.failures.iter().map(|it| self.left_to_chance_after(it, work)).collect()
     }
 
+    /// Returns the indices of the services that recover more tasks from a `failure` in one order than in another.
+    ///
+    /// Swarm schedules the replacements in random order. If there is room for only some, that order decides which stay
+    /// pending. This samples orders, which together may visit about `max_work` nodes and tasks.
     fn left_to_chance_after(&self, failure: &Failure, max_work: usize) -> Vec<usize> {
         let competing = displaced(failure);
         if !self.can_order_matter(failure, &competing) {
@@ -77,12 +81,13 @@ impl Plan<'_> {
 
     /// Whether at least two of the `displaced` services need room on a new node, and there might not be enough for all.
     ///
-    /// This spares most failures the simulation. It divides the free room of each node into slots that hold any of the
-    /// tasks. If the nodes of a service have a slot for every task, the others cannot crowd it out.
+    /// This cheap estimate spares most failures the simulation of many orders. It takes every task to be as large as
+    /// the largest. If the nodes of a service can hold all tasks even then, the others cannot crowd it out.
     fn can_order_matter(&self, failure: &Failure, displaced: &BTreeSet<usize>) -> bool {
         let networks = NetworkDrivers::new();
         let demands =
             displaced.iter().map(|it| (*it, Demand::of(self.services[*it].spec, &networks)));
+        // Only reservations, host ports and cluster volumes can keep another service's task off a node.
         let rivals: Vec<_> = demands.filter(|(_, it)| it.can_compete()).collect();
         if rivals.len() < 2 {
             return false;
@@ -91,24 +96,26 @@ impl Plan<'_> {
         let tasks: usize = rivals.iter().map(|(it, _)| failure.moves_of(*it).len()).sum();
         let cpus = rivals.iter().map(|(_, it)| it.nano_cpus).max().unwrap_or_default();
         let memory = rivals.iter().map(|(_, it)| it.memory_bytes).max().unwrap_or_default();
-        let slots_by_resource =
+        let tasks_that_fit =
             |share: Share, size: i64| match share.free().and_then(|it| it.checked_div(size)) {
-                Some(slots) => usize::try_from(slots).unwrap_or_default().min(tasks),
+                Some(count) => usize::try_from(count).unwrap_or_default().min(tasks),
+                // The node's size is unknown, or no task reserves this resource, so it is no limit.
                 None => tasks,
             };
-        let slots_of_node = |node: &u32| {
+        let room_on_node = |node: &u32| {
             let load = &self.loads[*node as usize];
-            slots_by_resource(load.cpus, cpus).min(slots_by_resource(load.memory, memory))
+            tasks_that_fit(load.cpus, cpus).min(tasks_that_fit(load.memory, memory))
         };
 
         let always_fits = |(service, demand): &(usize, Demand)| {
+            // The estimate covers only CPUs and memory. Any other requirement needs the simulation.
             let needs_only_room = demand.generic.is_empty()
                 && demand.host_ports.is_empty()
                 && demand.volumes.is_empty()
                 && demand.max_replicas == 0;
             let candidates = self.services[*service].why.iter().flat_map(|it| &it.candidates);
             let remaining = candidates.filter(|it| !failure.nodes.contains(it));
-            needs_only_room && remaining.map(slots_of_node).sum::<usize>() >= tasks
+            needs_only_room && remaining.map(room_on_node).sum::<usize>() >= tasks
         };
         !rivals.iter().all(always_fits)
     }

@@ -231,6 +231,8 @@ fn expected_change(
     cluster: &Cluster,
 ) -> Option<ServiceChange> {
     let before = existing.get(name)?;
+    // Even an unchanged spec replaces the tasks that an unfinished update has left on an older version. If the swarm
+    // doesn't show their versions, it is unknown whether there are any.
     let may_resume = || before.effect == EffectOnTasks::Keep && !knows_versions(cluster, name);
 
     Some(ServiceChange {
@@ -238,6 +240,7 @@ fn expected_change(
         image: before.spec.task_template.container_spec.image.clone(),
         // A lower bound. The rollout simulation sets the exact number.
         replaced: before.outdated.iter().map(OutdatedTasks::replaced).sum(),
+        // The short form of an inventory omits most fields, which may change too.
         is_partly_known: before.is_short || may_resume(),
         refused: before.refused,
     })
@@ -282,6 +285,7 @@ fn stalled_specs<'b>(
         let updated = assigned().filter(|it| it.is_current).count();
         let Some((name, before)) = existing.get_key_value(&course.service) else { continue };
         let is_mostly_old = updated * 2 < assigned().count();
+        // A new reservation replaces all tasks, so with any other effect both specs reserve the same.
         if before.effect == EffectOnTasks::Replace && is_mostly_old {
             old.insert(name.as_str(), &before.spec);
         }

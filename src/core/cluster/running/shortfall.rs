@@ -86,8 +86,8 @@ impl RunningService {
     /// Returns why fewer than `desired` of the `slots` have a working task, or `None` if enough do. For a service
     /// at 1/3 replicas, that might be a failed pull, or the lack of a suitable node.
     ///
-    /// Each slot lists its tasks, including the ended ones. A *server* is a service that should keep running,
-    /// unlike a migration. The other services of the `swarm` help to tell which this one is.
+    /// Each slot lists its tasks, including the ended ones. The other services of the `swarm` help to tell whether this
+    /// one is a server, which should keep running.
     fn shortfall_of_slots(
         &self,
         slots: Vec<Vec<&RunningTask>>,
@@ -97,8 +97,8 @@ impl RunningService {
         let versions = self.versions();
         let has_state = |tasks: &[&RunningTask], state| versions.state_of_tasks(tasks) == state;
 
-        // A task that has exited with 0 fills its slot, as that of a migration does. The exception is `has_ended`: the
-        // restart policy starts no successor (`may_complete`), a task has exited, and the service is a server.
+        // An exit with 0 is a success for a migration, so its slot counts as filled. But a server that exits with 0 is
+        // down for good if its restart policy starts no successor, as with `condition: on-failure`.
         let swarm_specs = swarm.iter().flat_map(|it| it.services.values()).map(|it| &it.spec);
         let has_ended = self.may_complete()
             && slots.iter().any(|tasks| has_state(tasks, VersionState::Completed))

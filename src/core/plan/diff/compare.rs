@@ -216,12 +216,14 @@ fn is_list(value: &Value) -> bool {
     value.is_array() || value.is_null()
 }
 
-/// Returns the items with their keys, or `None` if a key is missing or duplicated.
+/// Returns the items of a JSON `list` with the keys by which two versions of it are matched, such as `A` for the
+/// variable `A=1`. `keyed` says what identifies an item. Returns `None` if a key is missing or duplicated.
 fn items(list: &Value, keyed: Keyed) -> Option<Vec<(String, Value)>> {
     let mut seen = std::collections::BTreeSet::new();
     let mut found = Vec::new();
     for item in list.as_array().map_or(&[][..], Vec::as_slice) {
         let (key, value) = match keyed {
+            // This describes an object, such as labels, and not a list.
             Keyed::Map => return None,
             Keyed::Words => (item.as_str()?.to_owned(), item.clone()),
             Keyed::Pairs => match item.as_str()?.split_once('=') {

@@ -66,24 +66,27 @@ fn existing_names<'a>(request: &Request<'a>, object: Object) -> Vec<&'a String> 
 pub(super) fn volumes(context: &DiffContext) -> Vec<KeptVolume> {
     let Request { name, running, specs, prune, .. } = context.request;
     let of_stack = running.services_of(name).map(|(_, service)| &service.spec);
+    // Without `--prune`, a running service that the file omits stays as it is, and keeps its volumes in use.
     let (removed_or_updated, untouched): (Vec<_>, Vec<_>) =
         of_stack.partition(|it| prune || context.keys.contains_key(it.name.as_str()));
 
     let after_deploy = specs.services.values().chain(untouched);
-    let still_used: FxHashSet<&str> = after_deploy.flat_map(named).collect();
+    let still_used: FxHashSet<&str> = after_deploy.flat_map(named_volumes).collect();
 
     // Each unused volume, with the first service that mounted it.
     let mut kept: BTreeMap<&str, &str> = BTreeMap::new();
     for service in removed_or_updated {
-        for volume in named(service).filter(|volume| !still_used.contains(volume)) {
+        for volume in named_volumes(service).filter(|volume| !still_used.contains(volume)) {
             kept.entry(volume).or_insert(&service.name);
         }
     }
 
-    // Searching the whole swarm comes last, because few deploys give up a volume.
+    // Another stack may mount the volume too. That search comes last, because few deploys give up a volume.
     if !kept.is_empty() {
         let others = running.services.values().map(|it| &it.spec);
-        for volume in others.filter(|it| !belongs_to_stack(&it.labels, name)).flat_map(named) {
+        for volume in
+            others.filter(|it| !belongs_to_stack(&it.labels, name)).flat_map(named_volumes)
+        {
             kept.remove(volume);
         }
     }
@@ -95,7 +98,7 @@ pub(super) fn volumes(context: &DiffContext) -> Vec<KeptVolume> {
     kept.into_iter().map(volume).collect()
 }
 
-fn named(spec: &ServiceSpec) -> impl Iterator<Item = &str> {
+fn named_volumes(spec: &ServiceSpec) -> impl Iterator<Item = &str> {
     let mounts = spec.task_template.container_spec.mounts.iter();
     let named = mounts.filter(|it| it.has_type(MountType::Volume) && !it.source.is_empty());
     named.map(|it| it.source.as_str())

@@ -127,31 +127,34 @@ pub(super) fn taken(
     first_error
 }
 
-/// Like [`taken`], for the ports of the service `key` whose numbers come from variables. Only earlier stack files show
-/// that a running service has its port from the same variable, which is assumed to keep its value.
+/// Returns the manager's error if the service `key` takes a port such as `${PORT}:80` that another service keeps. If
+/// the deploy itself releases the port, adds a remark to `change` instead, as [`taken`] does for known numbers.
+///
+/// The number is unknown, so ports are compared as they are written. That needs the `earlier` stack files, and assumes
+/// that the variable keeps its value.
 pub(super) fn taken_by_variable(
     context: &DiffContext,
     key: &str,
     change: &mut Change,
 ) -> Option<String> {
     let request = &context.request;
-    let earlier = context
-        .request
-        .running
-        .facts
-        .stack
-        .as_deref()
-        .filter(|it| !it.unknown_values.names.is_empty())?;
+    let earlier = request.running.facts.stack.as_deref()?;
+    // Without unknown variables, the earlier files have no such port.
+    if earlier.unknown_values.names.is_empty() {
+        return None;
+    }
     let holds = |stack: &Stack, key: &str, port: &VariablePort| {
         let ports = stack.service(key).map_or_default(|it| VariablePort::all(it, stack));
         ports.iter().any(|it| it.conflicts_with(port))
     };
 
     let ports = VariablePort::all(request.stack.service(key)?, request.stack);
+    // A port that the service already has can't be another's.
     for port in ports.iter().filter(|it| !holds(earlier, key, it)) {
         let keys = earlier.services.iter().map(|it| it.name.value.as_str());
         for holder in keys.filter(|it| holds(earlier, it, port)) {
             let name = Namespace(request.name).qualify(holder);
+            // `--prune` removes services before any is created or updated, so their ports are free in time.
             let is_pruned = request.prune && context.removed_services.contains(&name.as_str());
             if is_pruned || !request.running.services.contains_key(&name) {
                 continue;
@@ -163,6 +166,8 @@ pub(super) fn taken_by_variable(
                 is_mesh: port.is_ingress,
             };
             let error = format!("rpc error: code = InvalidArgument desc = {reason}");
+            // If the deploy also updates the holder so that it gives up the port, the error depends on which of the two
+            // comes first. Otherwise it is certain.
             let is_released =
                 request.stack.service(holder).is_some() && !holds(request.stack, holder, port);
             if !is_released {

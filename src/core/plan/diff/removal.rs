@@ -51,7 +51,8 @@ fn recreated(mut creation: Change, update: Change) -> Change {
         return Change { outcome: Outcome::None, ..creation };
     }
 
-    // A new object gets every field, even those that an update would ignore or refuse.
+    // A new object gets every field, even those that an update would ignore or refuse. A field that is `Unknown`, as
+    // for `app:${TAG}`, stays so.
     creation.fields = update.fields;
     for field in creation.fields.iter_mut().filter(|it| it.outcome != Outcome::Unknown) {
         field.outcome = creation.outcome;

@@ -52,9 +52,10 @@ pub(super) fn renamed<'a>(
     renamed
 }
 
-/// Returns the number of differing fields, or `None` if the services are too different for a
-/// rename.
+/// Counts the fields in which a `new` service differs from a removed one, `old`, apart from its name. Returns `None` if
+/// they are too different to be the same service under a new name.
 fn differences(old: &ServiceSpec, new: &ServiceSpec) -> Option<usize> {
+    // A rename can come with a new tag, but not with another image.
     let image = |spec: &ServiceSpec| {
         let text = spec.task_template.container_spec.image.clone();
         image::read(&text).map(|parsed| parsed.name().clone()).unwrap_or(text)
@@ -63,13 +64,14 @@ fn differences(old: &ServiceSpec, new: &ServiceSpec) -> Option<usize> {
         return None;
     }
 
-    let mut a = normal::service(old, new);
-    let mut b = normal::service(new, new);
-    for it in [&mut a, &mut b] {
-        it.name.clear();
+    // Normalize both specs, so that what the Engine has added to the running one doesn't count.
+    let mut before = normal::service(old, new);
+    let mut after = normal::service(new, new);
+    for spec in [&mut before, &mut after] {
+        spec.name.clear();
         // The aliases include the service's name, so they always differ.
-        it.task_template.networks.iter_mut().for_each(|it| it.aliases.clear());
+        spec.task_template.networks.iter_mut().for_each(|it| it.aliases.clear());
     }
-    let count = compare(&services::json(&a), &services::json(&b), &effect::keyed).len();
+    let count = compare(&services::json(&before), &services::json(&after), &effect::keyed).len();
     (count <= MAX_DIFFERENCES).then_some(count)
 }

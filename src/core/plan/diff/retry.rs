@@ -163,7 +163,7 @@ fn fails_again(pair: &ServicePair, versions: ServiceVersions, failure: &RunningT
     let version = versions.version_of(failure);
     let tasks = versions.tasks_of(version);
 
-    // A tag that was not looked up might point to a fixed image by now.
+    // If the failed version has a digest and the deploy sends only a tag, that might point to a repaired image.
     let has_digest = |it: &TaskSpec| it.container_spec.image.contains('@');
     let is_same_image = !has_digest(version) || has_digest(&pair.new.task_template);
     // A pull that has failed may work the next time.

@@ -63,6 +63,7 @@ impl<'a> DiffContext<'a> {
         let written = request.stack.services.iter().rev();
         let nodes = request.cluster.iter().flat_map(|it| &it.nodes);
 
+        // The refusals of ports such as `${PORT}:80`, which the specs omit. Reversed, so that a service's first wins.
         let name_of = |key: &str| Some(request.specs.services.get(key)?.name.clone());
         let port_refusals = unknown::ports::refusals(request.stack, name_of).into_iter().rev();
 
@@ -92,7 +93,7 @@ impl<'a> DiffContext<'a> {
 
         let halt = steps.iter().find(|it| it.changes.iter().any(is_refused)).map(|it| Halt {
             stage: it.stage,
-            // The Docker CLI finds such a problem itself, before it changes anything in this stage.
+            // The Docker CLI finds `problems`, such as an unreadable file, before it changes anything in this stage.
             before: problems(self.request.stack, it.stage).next().is_some(),
         });
 

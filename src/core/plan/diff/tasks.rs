@@ -199,6 +199,7 @@ fn is_replaced(
             Some(false)
         }
         EffectOnTasks::Replace => Some(true),
+        // A new placement never moves the task of a global service: it either stays or stops.
         EffectOnTasks::KeepWhereAllowed if is_global => Some(false),
         EffectOnTasks::KeepWhereAllowed if pair.cluster.is_some() => {
             Some(!is_allowed(node, constraints))

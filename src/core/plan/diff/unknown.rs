@@ -23,17 +23,13 @@ pub(super) struct SpecDifferences {
     pub(super) names: BTreeSet<String>,
 }
 
-/// Compares the normalized specs of a pair. A difference is open if it depends on an unknown value,
-/// such as that of a variable, and otherwise certain.
-///
-/// For example, the change from `app:1.4` to `app:${TAG}` is open, because `TAG` may be `1.4`.
+/// Compares the running spec of a service (`before`) with the new one (`after`), and sorts the differences into
+/// certain and *open* ones. The change from `app:1.4` to `app:${TAG}` is open, because the unknown `TAG` may be `1.4`.
 ///
 /// The unknown values of each side are first assumed to equal those of the other. The differences that this hides are
 /// open. Those that remain are certain, unless `is_open` finds that an unknown value still decides them.
 ///
-/// `before` is the running spec, and `after` the new one. `pair.earlier` has the unknown values of `before`, which has
-/// some if it comes from an older stack file, and `pair.facts` has those of `after`. The result also names the
-/// variables that the open differences depend on.
+/// `pair.facts` has the unknown values of `after`. `pair.earlier` has those of `before`, if it comes from a stack file.
 pub(super) fn differences(
     pair: &ServicePair,
     before: &ServiceSpec,
@@ -56,15 +52,14 @@ pub(super) fn differences(
     // The old side: if it had `app:${TAG}` and the new one has `app:1.5`, `fill` turns the former into the latter.
     let mut before = old_as_written.clone();
     fill(&mut before, &after, &names);
-    let mut assumed = compare(&old_as_written, &before, &effect::keyed);
+    let mut filled_in = compare(&old_as_written, &before, &effect::keyed);
 
     // The new side: `assume` has filled in its unknown values before this call, and has kept the original in `written`.
     if let Some((spec, unknown)) = pair.facts.written.as_deref() {
         let written = unknown.complete(&normal::service(spec, spec));
-        assumed.extend(compare(&after, &written, &effect::keyed));
+        filled_in.extend(compare(&after, &written, &effect::keyed));
     }
-    // `assumed` now has what the filling has changed on either side.
-    let mut open = with_unknown_values(assumed, &names);
+    let mut open = with_unknown_values(filled_in, &names);
 
     let remaining = compare(&before, &after, &effect::keyed).into_iter();
     let (also_open, certain): (Vec<_>, _) = remaining.partition(|it| is_open(it, &names));

@@ -233,6 +233,7 @@ fn with_update_effects(pair: &ServicePair, mut change: Change) -> Change {
         change = corrected_by_tasks(pair, change);
     }
 
+    // A port in host mode can move to another node only if the service has tasks both before and after the deploy.
     if change.tasks != Some(0) && tasks::wanted(new) != Some(0) {
         let moved = HostPortMove::planned(pair.old, new, pair.cluster);
         change.remarks.extend(moved.map(Remark::HostPortMoves));
@@ -276,9 +277,8 @@ fn drop_notes_of_replaced_volumes(fields: &mut [Field]) {
 ///
 /// For example, adding `node.role == worker` stops the tasks on the managers, and leaves the others running.
 ///
-/// The fields arrive with the outcomes for a replicated service. One that was judged by the nodes that it allows has a
-/// note, such as `Moves` or `NewTasksOnly`. It becomes `Scale`, and a single note on the service says how many tasks
-/// start and stop.
+/// The fields arrive with the outcomes for a replicated service, and with notes such as how many tasks move. Those
+/// become `Scale`, and a single remark on the service says how many tasks start and stop.
 fn apply_global_constraints(pair: &ServicePair, change: &mut Change) {
     let counts = tasks::started_and_stopped(pair);
     // If the same nodes get a task as before, the fields need no correction. The counts are `None` if the nodes or
@@ -324,9 +324,12 @@ fn stops_all_tasks(change: &Change) -> bool {
     change.remarks.contains(&Remark::GlobalTasks { started: 0, stopped })
 }
 
-/// Notes that an update that keeps the tasks overwrites the spec that a rollback would restore.
+/// Adds a remark if `docker service rollback` can't undo the last release after this deploy.
+///
+/// Swarm keeps only one previous spec, and every update overwrites it, even one that changes nothing.
 fn note_lost_rollback(pair: &ServicePair, change: &mut Change) {
     let old = pair.old;
+    // An update that replaces the tasks is itself the release that a rollback should undo.
     let keeps_tasks = matches!(change.outcome, Outcome::None | Outcome::InPlace | Outcome::Scale);
     if !keeps_tasks {
         return;
@@ -340,6 +343,7 @@ fn note_lost_rollback(pair: &ServicePair, change: &mut Change) {
         change.remarks.push(Remark::RollbackLost { image });
     } else if before != now {
         let keys = keys_of_last_update(pair, previous);
+        // Nothing is lost if the last update only spelled out a default value.
         if !keys.is_empty() {
             change.remarks.push(Remark::RollbackOfKeysLost { keys });
         }

@@ -41,6 +41,7 @@ impl Diff<'_> {
             return None;
         }
 
+        // The running spec of a service that the deploy removes or updates doesn't count.
         let is_replaced = |name: &str| {
             let removed = self.changes().any(|it| it.outcome == Outcome::Delete && it.name == name);
             removed || self.specs.services.values().any(|it| it.name == name)
