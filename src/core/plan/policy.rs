@@ -109,8 +109,8 @@ impl Survive {
             | (Self::AnyHost, Lost::Host(_)) => true,
             (Self::AnyManager, Lost::Node(it)) => is_manager(*it),
             (Self::Node(name), Lost::Node(it)) => {
-                // Compare the names first to avoid a linear search. The search is still needed,
-                // because an earlier node can have the same name.
+                // `cluster.node` decides which node the name means, as two can share a hostname. It is a linear search,
+                // so first rule out the nodes that lack the name.
                 let node = &cluster.nodes[*it as usize];
                 [&node.name, &node.id, &node.hostname].iter().any(|it| it.value == *name)
                     && cluster.node(name) == Some(*it as usize)

@@ -28,8 +28,10 @@ impl<'a> DeployedStacks<'a> {
         search.best_trial().schedule(&self.specs(), cluster, options)
     }
 
-    /// Returns a way to deploy the stacks that leaves room for the `upcoming` services. Returns `None`
-    /// if the placement makes no difference to them.
+    /// Returns a *trial* of the stacks, which is an order of their services with a choice of nodes, that leaves room
+    /// for the `upcoming` services of a later deploy.
+    ///
+    /// Returns `None` if the placement makes no difference to them, or if no trial fits all tasks.
     pub(super) fn trial_with_room_for(
         &self,
         upcoming: &[ServiceSpec],
@@ -41,15 +43,18 @@ impl<'a> DeployedStacks<'a> {
             return None;
         }
 
+        // Search as if the upcoming services were one more stack, and all stacks were deployed in a known order.
         let mut services: Vec<Vec<(&str, &ServiceSpec)>> = self.services.clone();
         services.push(upcoming.iter().map(|spec| (spec.name.as_str(), spec)).collect());
         let all = DeployedStacks { sequences: vec![0; services.len()], services };
         let options = Options { deploy: Deploy::Sequential, ..options.clone() };
         let found = search(&all.specs(), &all.positions(facts), cluster, &options, facts);
-        if !found.best_pending().is_empty() || !found.has_worse_trial() {
+        let all_can_fit = found.best_pending().is_empty();
+        if !all_can_fit || !found.has_worse_trial() {
             return None;
         }
 
+        // The upcoming services have the highest indexes, and are not deployed yet.
         let own_services = self.specs().len();
         let mut trial = found.best_trial().clone();
         trial.steps.retain(|(index, _)| *index < own_services);

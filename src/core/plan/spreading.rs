@@ -33,8 +33,10 @@ struct NodeLoad {
     foreign: usize,
 }
 
-/// Returns the services that `docker service update --force` may leave on too few nodes, each with the number of
-/// replicas to scale up to instead, if that works. Scaling back down then removes tasks from the crowded nodes.
+/// Finds the services whose tasks `docker service update --force` may fail to spread evenly over the nodes.
+///
+/// The alternative is to scale up, which fills the emptier nodes, and back down, which removes tasks from the crowded
+/// ones. Each result has the number of replicas to scale up to, if that works.
 ///
 /// `forced` has the indexes of the services to check. `settled` has the nodes with the tasks of all `services`.
 pub(super) fn uneven_updates(
@@ -64,7 +66,7 @@ pub(super) fn uneven_updates(
             scaled.push((index, ServiceSpec { mode, ..service.spec.clone() }));
         }
     }
-    with_scaling(&scaled, services, settled, options)
+    check_scaling(&scaled, services, settled, options)
 }
 
 /// Whether the old tasks of a service still run while Swarm places their replacements, and it has several.
@@ -129,7 +131,7 @@ fn may_stay_uneven(mut loads: Vec<NodeLoad>, parallelism: u64) -> bool {
 /// Checks for each of the `scaled` services whether scaling it up and back down would spread its tasks. Each entry
 /// has the index of a service, and its spec with more replicas. They are scheduled together, because they share the
 /// nodes.
-fn with_scaling(
+fn check_scaling(
     scaled: &[(usize, ServiceSpec)],
     services: &[PlannedService],
     settled: &Cluster,

@@ -37,8 +37,10 @@ impl<'a> DeployedStacks<'a> {
         Options { deploy, ..Options::of(specs, cluster) }
     }
 
-    /// Returns the position of each of the [`Self::specs`] in the order of the deploys: the index of its stack, and
-    /// the sequence of stacks that this one belongs to.
+    /// Returns when each of the [`Self::specs`] is deployed, so that the search only tries orders that can happen.
+    ///
+    /// A position has the index of the service's stack, and a *sequence*. Stacks with the same sequence are known to be
+    /// deployed in the order of their indexes, as when one script deploys them.
     pub(super) fn positions(&self, facts: &SpecFacts) -> Vec<DeployPosition> {
         let mut positions = Vec::new();
         for (stack, (services, &sequence)) in self.services.iter().zip(&self.sequences).enumerate()

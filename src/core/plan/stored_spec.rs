@@ -41,15 +41,17 @@ pub(super) fn as_stored(spec: &ServiceSpec, new: &ServiceSpec) -> ServiceSpec {
     normalize_container(&mut task.container_spec);
     if let Some(policy) = &mut task.restart_policy {
         default_if_empty(&mut policy.condition, "any");
+        // `max_attempts: 0` means no limit, as does leaving it out.
         policy.max_attempts = policy.max_attempts.filter(|it| *it != 0);
     }
     task.resources.get_or_insert_default();
+    // The platforms come from the image, and the Engine stores IDs in the place of network names.
     copy_platforms(task.placement.get_or_insert_default(), wanted.placement.as_ref());
     name_networks(&mut task.networks, &wanted.networks);
 
     fill_mode_defaults(&mut spec.mode);
-    spec.update_config.iter_mut().for_each(update);
-    spec.rollback_config.iter_mut().for_each(update);
+    spec.update_config.iter_mut().for_each(fill_update_defaults);
+    spec.rollback_config.iter_mut().for_each(fill_update_defaults);
     let endpoint_spec = spec.endpoint_spec.get_or_insert_default();
     fill_endpoint_defaults(endpoint_spec);
     // The order of ports with the same published number is not always known, and then doesn't count as a change.
@@ -136,7 +138,7 @@ fn normalize_container(own: &mut ContainerSpec) {
     own.secrets.iter_mut().for_each(|it| it.id.clear());
     own.configs.iter_mut().for_each(|it| it.id.clear());
     own.privileges.get_or_insert_default();
-    own.mounts.iter_mut().for_each(mount);
+    own.mounts.iter_mut().for_each(normalize_mount);
 }
 
 /// Matches `word` case-insensitively and falls back to `default`, as the Engine does.
@@ -145,7 +147,7 @@ fn known_or_default(word: &str, words: &[&str], default: &str) -> String {
     (*known.unwrap_or(&default)).to_owned()
 }
 
-fn mount(mount: &mut Mount) {
+fn normalize_mount(mount: &mut Mount) {
     // `bind` is the zero value of SwarmKit's mount type.
     default_if_empty(&mut mount.kind, MountType::Bind.as_str());
     // SwarmKit's mounts have no such field.
@@ -186,9 +188,9 @@ fn fill_mode_defaults(mode: &mut Mode) {
     }
 }
 
-fn update(it: &mut UpdateConfig) {
-    default_if_empty(&mut it.order, UpdateOrder::StopFirst.as_str());
-    default_if_empty(&mut it.failure_action, "pause");
+fn fill_update_defaults(config: &mut UpdateConfig) {
+    default_if_empty(&mut config.order, UpdateOrder::StopFirst.as_str());
+    default_if_empty(&mut config.failure_action, "pause");
 }
 
 fn fill_endpoint_defaults(endpoint: &mut EndpointSpec) {

@@ -92,17 +92,16 @@ impl<'a> UndoTarget<'a> {
 
         // If no task shows a working version that a release has replaced, only the previous spec is left.
         let Some(working_version) = replaced_version(service) else {
-            let versions = service.versions();
-            let serves = versions.state(&previous?.task_template) == VersionState::Serves;
-            return Some(to_previous(previous?, serves));
+            let previous = previous?;
+            let serves = service.versions().state(&previous.task_template) == VersionState::Serves;
+            return Some(to_previous(previous, serves));
         };
 
-        // A task survives new constraints that its node meets, so its template can have older ones than the last
-        // working spec had. `is_placed_alike` therefore doesn't insist on equal constraints.
         let mut spec =
             ServiceSpec { task_template: working_version.clone(), ..service.spec.clone() };
         let working_nodes = service.versions().nodes_of(working_version);
-        // Whether `other` has the constraints of the working version, or at least allows all nodes on which it ran.
+        // A task survives new constraints that its node meets, so its template can have older ones than the last
+        // working spec had. It is therefore enough if `other` allows all nodes on which the working version ran.
         let is_placed_alike = |other: &ServiceSpec| {
             constraints(other) == constraints(&spec)
                 || working_nodes.is_subset(&allowed_nodes(other, cluster))
@@ -233,12 +232,14 @@ impl<'a> UndoTarget<'a> {
             return !stays_in_place && !names_node(spec);
         }
 
-        // The update may have pinned the service to the node with its data, after it had moved to one with an empty
-        // volume. The undo could then send it to the empty volume again.
-        let mut targets = allowed_nodes(&service.spec, cluster).into_iter();
-        let has_served_on = |node: &str| service.versions().served().any(|it| it.node == node);
-        !stays_in_place
-            || targets.any(|it| has_served_on(it) && is_return(service, &service.spec, it, cluster))
+        // The service may have moved to a node with an empty volume, until the last update pinned it back to the node
+        // with its data. Undoing that constraint could send it to the empty volume again.
+        let mut allowed_now = allowed_nodes(&service.spec, cluster).into_iter();
+        let is_pinned_back_to = |node: &str| {
+            service.versions().served().any(|it| it.node == node)
+                && is_return(service, &service.spec, node, cluster)
+        };
+        !stays_in_place || allowed_now.any(is_pinned_back_to)
     }
 }
 

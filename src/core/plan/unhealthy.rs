@@ -22,6 +22,7 @@ pub fn unhealthy_release(spec: &ServiceSpec, tasks: u64) -> Crash {
     let old = with_only_update_settings(spec, tasks);
     let new = with_next_image(&old);
 
+    // Every container of the new image stays in `Starting` until Docker gives up on its health check.
     let fault = Fault { kind: FaultKind::Start, after: 0, first: None };
     let unhealthy =
         Behaviour { start: UNHEALTHY_AFTER, fault: Some(fault), ..Behaviour::default() };

@@ -73,7 +73,7 @@ impl Update {
             steps: timeline.steps(&spec.name, tasks),
             tracks: timeline.tracks(&spec.name),
             shared: if overlaps {
-                // Overlapping tasks also collide on storage that all nodes share.
+                // Overlapping tasks also collide in a directory that all nodes share, so exclude none.
                 node_local_storage(spec, &SharedPaths::NONE)
             } else {
                 Vec::new()

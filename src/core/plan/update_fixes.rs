@@ -195,7 +195,8 @@ impl UpdateFixes<'_, '_> {
             return None;
         }
 
-        // A *course* is the history of one service in a simulation. Its `done_at` is `None` if the update never ends.
+        // If the deploy itself updates the service, that update decides. A *course* is the summary of one service in a
+        // simulation, and its `done_at` is `None` if the update never ends.
         let course = placed.timeline.as_ref().and_then(|it| it.course(name));
         if let Some(course) = course.filter(|it| it.update.is_some()) {
             return course.done_at.map(|_| course.min_running);

@@ -122,8 +122,10 @@ impl UpdateSimulator<'_> {
         Some(Update { is_deploy: true, ..update })
     }
 
-    /// Simulates a future update that replaces all tasks of a service, and returns it in the order of tasks that
-    /// leaves the fewest running. `index` is the position of the service in the plan.
+    /// Simulates a future update that replaces all tasks of a service. `index` is its position in the plan.
+    ///
+    /// Swarm replaces the tasks in random order, so this tries several orders, and returns the one with the lowest
+    /// availability.
     fn future_update(&self, index: usize, service: &PlannedService) -> Option<Update> {
         // Without running tasks there is nothing to replace, and with too many the simulation would be slow.
         if !(1..=MAX_TASKS).contains(&service.running()) {
@@ -146,13 +148,8 @@ impl UpdateSimulator<'_> {
         Update::of(index, &spec, &timeline, self.crash_alone(service))
     }
 
-    /// Simulates the deploy with a new version of `service` that crashes.
-    ///
-    /// This shows what a bad release would do under the service's `update_config`. The result is
-    /// `Crash::default()` if nothing is simulated.
-    ///
-    /// The simulator makes containers crash by their image. The new version therefore needs an image that the old tasks
-    /// don't have. `old_specs` are the versions that count as old in the result.
+    /// Simulates the deploy with a version of `service` that crashes, to show what a bad release would do under its
+    /// `update_config`. Returns `Crash::default()` if nothing is simulated.
     ///
     /// `existing` is the running service. Its `outdated` tasks are those that an unfinished update has left on another
     /// spec. `tasks` counts the tasks in the deploy's timeline.
@@ -162,42 +159,48 @@ impl UpdateSimulator<'_> {
         existing: &ExistingService,
         tasks: usize,
     ) -> Crash {
-        let deploy = self.deploy;
-        // An outdated task is `kept` if the deploy returns to its version.
-        let (kept, replaced): (Vec<_>, Vec<_>) =
-            existing.outdated.iter().partition(|it| it.effect == EffectOnTasks::Keep);
-        let outdated = replaced.iter().map(|it| &it.spec);
-        if tasks > MAX_TASKS || !kept.is_empty() {
-            // Too large to simulate, or running tasks of the new version show that it works.
+        if tasks > MAX_TASKS {
+            return Crash::default();
+        }
+        // If the deploy returns to the version of an outdated task, that task shows that the version works.
+        if existing.outdated.iter().any(|it| it.effect == EffectOnTasks::Keep) {
             return Crash::default();
         }
 
+        let outdated = existing.outdated.iter().map(|it| &it.spec);
+        // A deploy that brings no new version may still resume the unfinished update.
         if existing.effect != EffectOnTasks::Replace {
-            // The deploy brings no new version, but may resume an unfinished update. Let the image that it already has
-            // crash.
-            let image = &service.spec.task_template.container_spec.image;
-            let has_other_image =
-                |it: &&ServiceSpec| it.task_template.container_spec.image != *image;
-            let old_specs: Vec<&ServiceSpec> = outdated.filter(has_other_image).collect();
-            // Without an outdated task that has another image, there is no old version that could survive.
-            if old_specs.is_empty() {
-                return Crash::default();
-            }
-            let containers = crashing(deploy.containers(), service.name, image);
-            return crash(&old_specs, service, |choice| deploy.simulate(None, &containers, choice));
+            return self.crash_in_resumed_update(service, outdated.collect());
         }
-
-        // The deploy brings a new version. This function runs for each service, so if replaying the whole deploy that
-        // often is too slow, update only this one.
+        // This runs for each service. If replaying the whole deploy that often is too slow, update only this one.
         if tasks * self.placed.services.len() > CRASH_BUDGET {
             return self.crash_alone(service);
         }
 
-        // Give the new version a placeholder image, because the deploy may change only a variable.
+        // The simulator makes containers crash by their image. The deploy may change only a variable, so give the new
+        // version a placeholder image that no old task has.
         let spec = with_next_image(service.spec);
-        let containers = crashing(deploy.containers(), service.name, NEXT_IMAGE);
+        let containers = crashing(self.deploy.containers(), service.name, NEXT_IMAGE);
         let old_specs: Vec<&ServiceSpec> = outdated.chain([&existing.spec]).collect();
-        crash(&old_specs, service, |choice| deploy.simulate(Some(&spec), &containers, choice))
+        crash(&old_specs, service, |choice| self.deploy.simulate(Some(&spec), &containers, choice))
+    }
+
+    /// Simulates a deploy that resumes an unfinished update of `service`, if its image crashes. `old_specs` are the
+    /// versions of the tasks that the update has not replaced yet.
+    fn crash_in_resumed_update(
+        &self,
+        service: &PlannedService,
+        mut old_specs: Vec<&ServiceSpec>,
+    ) -> Crash {
+        // The simulator makes containers crash by their image, so only a version with another one can survive.
+        let image = &service.spec.task_template.container_spec.image;
+        old_specs.retain(|it| it.task_template.container_spec.image != *image);
+        if old_specs.is_empty() {
+            return Crash::default();
+        }
+
+        let containers = crashing(self.deploy.containers(), service.name, image);
+        crash(&old_specs, service, |choice| self.deploy.simulate(None, &containers, choice))
     }
 
     /// Simulates a future update whose version crashes, while all other services stay unchanged.

@@ -345,8 +345,10 @@ fn lets_in(firewall: &Firewall, from: &Named<Node>, ports: &Ports) -> bool {
 }
 
 impl Matrix<'_> {
-    /// Joins the rows of consecutive published ports into one, such as `8080-8082/tcp`. The rows must agree in their
-    /// services, their nodes, and the result of `key`, with which the caller keeps further rows apart.
+    /// Joins the rows of consecutive published ports into one, such as `8080-8082/tcp`.
+    ///
+    /// The rows must agree in their services, their nodes and the firewalls that block them. With `key`, the caller can
+    /// keep further rows apart.
     pub fn join_ranges<K: PartialEq>(&mut self, key: impl Fn(&Row) -> K) {
         self.rows.dedup_by(|next, last| {
             let is_published = !last.purpose.is_inner();

@@ -64,9 +64,10 @@ pub fn is_confidential<'a>(text: &str, names: impl IntoIterator<Item = &'a str>)
     let lines = text.lines().map(str::trim).filter(|it| !it.is_empty());
     let (comments, entries): (Vec<_>, Vec<_>) = lines.partition(|it| is_comment(it));
     let lists_accounts = if entries.is_empty() {
-        // All accounts can be commented out.
+        // In a file of only comments, one account that is commented out is enough. The rest can be prose.
         comments.iter().any(|it| ACCOUNT.is_match(it.trim_start_matches(['#', ';', ' '])))
     } else {
+        // A single line such as `db:5432` can be in any config, so every line must look like an account.
         entries.into_iter().all(is_account)
     };
 
@@ -98,12 +99,13 @@ pub fn masked_lines(text: &str, other_version: &str) -> Vec<String> {
         text.lines().zip(without_routing.lines()).zip(LineSecrets::of_lines(&without_routing));
     let masked = lines.map(|((line, searched), secrets)| {
         let is_below_secret = keys_above.sound_secret_at(searched) || secrets.is_continuation;
-        let value_start =
+        let name_ends =
             secrets.value_start.into_iter().chain(secret_name_end(searched.trim_start()));
-        // Even a short number can be a secret if it follows a secret name, in its line or as a key above it.
+        // Even a short number is hidden after the first name that sounds secret. Below a key such as `passwords:`, that
+        // holds for the whole line.
         let line = ConfigLine {
             text: line.trim_start(),
-            secret_from: if is_below_secret { Some(0) } else { value_start.min() },
+            secret_from: if is_below_secret { Some(0) } else { name_ends.min() },
             secrets,
         };
         line.masked(&lasting_words)
@@ -121,11 +123,11 @@ struct ConfigLine<'a> {
 }
 
 impl ConfigLine<'_> {
-    /// Returns the line with a mask for every word, except for the name of the setting, quantities such as `50m`, and
-    /// switches such as `on`.
+    /// Returns the line with a mask for each word that might be secret. The name of the setting stays. So do quantities
+    /// such as `50m` and switches such as `always`, unless they follow a name that sounds secret.
     ///
-    /// `lasting_words` are the words of the version that a diff compares it with. A first word that both versions
-    /// have is taken for a name, because a password would change with the edit.
+    /// `lasting_words` are the words of the version that a diff compares it with. They help to tell a name from a
+    /// password, which would change with the edit.
     fn masked(&self, lasting_words: &FxHashSet<&str>) -> String {
         let words: Vec<_> = WORD.find_iter(self.text).collect();
         // In a line such as `auth_basic off`, the value gives nothing away, even though its name sounds secret.
@@ -134,15 +136,16 @@ impl ConfigLine<'_> {
         let mut hidden = Vec::new();
         for (index, word) in words.iter().enumerate() {
             let is_before_value = index == 0 && words.len() > 1;
-            let is_name = is_before_value && self.is_name(word.range(), lasting_words);
-            let is_toggled = is_toggle && index == 1;
-            if !is_name && !is_toggled && !self.is_plain_value(word.range()) {
-                hidden.push(word.range());
-            } else if is_name
-                && let Some(start) = self.secrets.value_start.filter(|it| word.range().contains(it))
-            {
+            if is_before_value && self.is_name(word.range(), lasting_words) {
                 // Hide what follows a secret word inside the name, because `password123` can itself be a password.
-                hidden.push(start..word.end());
+                let secret_start = self.secrets.value_start.filter(|it| word.range().contains(it));
+                hidden.extend(secret_start.map(|start| start..word.end()));
+                continue;
+            }
+
+            let is_toggle_value = is_toggle && index == 1;
+            if !is_toggle_value && !self.is_plain_value(word.range()) {
+                hidden.push(word.range());
             }
         }
         pieces::replaced(self.text, &hidden, |_| MASK.to_owned())

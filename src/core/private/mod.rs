@@ -143,8 +143,9 @@ impl PrivateText {
         }
     }
 
-    /// Lets reports show the private text that an earlier or later commit has too, because readers can find it in
-    /// Git. `committed` has the commit's *pieces*, which are its words between separators such as `=` and `/`.
+    /// Marks private text as public if an earlier or later commit has it too, because readers of a report can find it
+    /// in Git anyway. `committed` has the commit's *pieces*, which are its words between separators such as `=` and
+    /// `/`.
     ///
     /// Passwords stay private even if they were committed: both the running ones, and the commit's own `passwords`.
     pub fn add_commit<'p>(
@@ -153,16 +154,17 @@ impl PrivateText {
         passwords: impl FnOnce() -> &'p [String],
     ) {
         // `quotable` has the pieces that are still private, and `of_passwords` those of the running passwords.
-        let is_proved = |it: &&String| committed.contains(*it) && !self.of_passwords.contains(*it);
-        let proved: Vec<String> = self.quotable.iter().filter(is_proved).cloned().collect();
+        let may_publish =
+            |it: &&String| committed.contains(*it) && !self.of_passwords.contains(*it);
+        let candidates: Vec<String> = self.quotable.iter().filter(may_publish).cloned().collect();
         // Avoid searching the commit for passwords if it makes nothing public anyway.
-        if proved.is_empty() {
+        if candidates.is_empty() {
             return;
         }
 
         let committed_passwords: FxHashSet<_> =
             passwords().iter().flat_map(|it| pieces::of(it)).collect();
-        for piece in proved.iter().filter(|it| !committed_passwords.contains(it.as_str())) {
+        for piece in candidates.iter().filter(|it| !committed_passwords.contains(it.as_str())) {
             self.add_public(piece);
         }
     }

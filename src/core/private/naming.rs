@@ -38,6 +38,7 @@ impl PrivateText {
             return text.to_owned();
         }
 
+        // Find the values of variables that touch a hidden range. The rest of the text is shown as it is.
         let mut found = self.occurrences(text, place);
         found.retain(|it| overlaps_any(&it.range, &hidden));
         if place.is_none() {
@@ -45,6 +46,7 @@ impl PrivateText {
             // file.
             found.retain(|it| !overlaps_any(&it.range, secrets));
         }
+        // Where the values of two variables overlap, either can have supplied the text, so neither is named.
         let named = unambiguous(&found);
 
         // A name stands for the whole value, even if only a part of that was hidden.
@@ -100,7 +102,8 @@ impl PrivateText {
 
         // In `hunter2${STAGE}`, the text beside the variable is a part of the password.
         let has_secret = beside.iter().any(|it| overlaps_any(it, secrets));
-        // Literal text is only shown if Git has these very words, or if they are public names.
+        // Literal text is only shown if each word of the result, such as `app-$` and `STAGE`, is in Git or is a public
+        // name. Words end at braces and other separators.
         let is_committed = |piece| self.is_known(piece) || self.withheld.is_public(piece);
         let is_public =
             beside.is_empty() || (!has_secret && pieces::of(&written).all(is_committed));

@@ -35,6 +35,7 @@ pub(crate) fn in_command(command: &str) -> impl Iterator<Item = ShortNumber<'_>>
         let is_port = word.strip_suffix(':').is_some_and(|host| {
             // In `redis://:4821@cache`, the number is the password.
             let is_in_url = host.contains("://") && !command[range.end..].starts_with('@');
+            // Outside a URL, `ann:4821` can be a user and a PIN, so only a host such as `localhost` proves a port.
             is_in_url || LOCAL_HOSTS.iter().any(|it| host.ends_with(it))
         });
         let option = pieces::of(before).next_back().filter(|it| it.starts_with('-'));

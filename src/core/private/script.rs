@@ -60,9 +60,10 @@ impl LineSecrets {
     /// `password: |`, so this follows the value that a line leaves open.
     pub(super) fn of_lines(text: &str) -> Vec<Self> {
         let lines: Vec<_> = text.lines().collect();
-        // The secret value that an earlier line has started, and that may continue.
+        // The secret value that an earlier line has started, such as the indented block after `passwords:`.
         let mut open: Option<OpenValue> = None;
-        // A here-document can start in an indented line of that value, and outlast it.
+        // A second one that starts inside that block, such as `token = <<EOF`. Its lines need no indentation, so it can
+        // outlast the block.
         let mut nested: Option<OpenValue> = None;
 
         let mut found = Vec::new();
@@ -72,7 +73,7 @@ impl LineSecrets {
             if content.is_empty() {
                 found.push(Self::default());
             } else if nested.is_some() || open.is_some_and(|it| it.contains(content, indentation)) {
-                // The line continues a secret. Work out which of the two values are still open after it.
+                // The whole line is secret. `rest` returns `None` for a value that this line closes.
                 let outer = open.filter(|it| it.contains(content, indentation));
                 nested = match nested {
                     Some(value) => value.rest(content, indentation),
@@ -166,13 +167,15 @@ impl<'a> OpenValue<'a> {
         }
     }
 
-    /// Returns the here-document, bracket, quote or element that a line opens, but does not close.
+    /// Returns the here-document, bracket, quote or XML element that a line opens, but does not close. A secret in it
+    /// can go on until the line that does. If there are several, the first kind in this list wins.
     fn unclosed(code: &'a str) -> Option<Self> {
         let here_document = HERE_DOCUMENT.captures(code).and_then(|it| it.get(1));
         let brackets = [['[', ']'], ['(', ')'], ['{', '}']].into_iter().find_map(|pair| {
             let depth = depth_after(code, pair, 0);
             (depth > 0).then_some(Self::Brackets { pair, depth })
         });
+        // An odd number of quotes leaves one open. A triple quote would count as three, so it is tried first.
         let quote =
             ["\"\"\"", "'''", "\"", "'"].into_iter().find(|it| code.matches(it).count() % 2 == 1);
         // An XML start tag such as `<secret>`. Declarations, comments and end tags have no letter after the `<`.
@@ -218,14 +221,18 @@ impl<'a> OpenValue<'a> {
         let code = without_comment(content);
         match self {
             Self::Indented { key, is_first } => {
-                // The line after a key such as `password:` is always taken for its value. But if it is not indented,
-                // it can also be the next secret setting or an opening bracket, which then decides how far the secret
-                // goes.
+                // The line after `password:` is masked even if it is not indented. But it can then be the next secret
+                // setting or an opening bracket, which decides anew how far the secret goes.
                 let may_be_setting = indentation <= key && !content.starts_with(['-', '#', ';']);
                 let may_open = SECRET_WORD.is_match(code) || matches!(code, "{" | "[");
-                let own = Self::after(content, indentation).filter(|_| may_be_setting && may_open);
+                if may_be_setting
+                    && may_open
+                    && let Some(next_value) = Self::after(content, indentation)
+                {
+                    return Some(next_value);
+                }
                 // A comment is not the value, so the line after it still counts as the first.
-                own.or(Some(Self::Indented { key, is_first: is_first && is_comment(content) }))
+                Some(Self::Indented { key, is_first: is_first && is_comment(content) })
             }
             Self::Continued => content.trim_end().ends_with('\\').then_some(self),
             Self::Until(closer) => {
@@ -234,7 +241,8 @@ impl<'a> OpenValue<'a> {
             }
             Self::Brackets { pair, depth } => {
                 let depth = depth_after(code, pair, depth);
-                // A bracket in the middle of a line can be a part of a password.
+                // A bracket in the middle of a line can be a part of a password, so only one at its end closes the
+                // value. Until then, at least one bracket counts as open.
                 let mut last_signs = code.chars().rev().take_while(|it| ",;)]}".contains(*it));
                 let is_closed = depth == 0 && last_signs.any(|it| it == pair[1]);
                 (!is_closed).then_some(Self::Brackets { pair, depth: depth.max(1) })

@@ -203,10 +203,16 @@ impl WithheldText {
 
         let mut found = Vec::new();
         for value in places.iter().flat_map(|it| self.values.at(*it)) {
-            let is_common_word = telling_pieces(&value.text).next().is_none();
-            // A common value such as `true` is only masked in a finding about its own line in the env file. Masking
-            // `localhost` would be pointless even there: the finding about a call to it gives the value away.
-            if !is_common_word || (value.is_at_own_line && value.text != "localhost") {
+            let needs_mask = if value.is_at_own_line {
+                // The finding is about the value's line in the env file, so even a common value is a quotation. Only
+                // `localhost` stays, because a finding about a call to it gives the value away anyway.
+                value.text != "localhost"
+            } else {
+                // Elsewhere, a common value such as `true` can be one of the message's own words. A *telling*
+                // piece is one that is not common.
+                telling_pieces(&value.text).next().is_some()
+            };
+            if needs_mask {
                 found.extend(self.occurrences(message, value).filter(is_quotation));
             }
             if value.is_at_own_line {
@@ -251,8 +257,8 @@ impl WithheldText {
     /// such as `/`.
     fn occurrences(&self, text: &str, value: &IgnoredValue) -> impl Iterator<Item = Range<usize>> {
         let own = &value.text;
-        // `http://api:8080` reveals nothing if `api` is public, because its other pieces are common. If a common
-        // piece such as `8080` is the whole value, the caller decides.
+        // `http://api:8080` reveals nothing if `api` is public, because `http` and short numbers are common to all
+        // stacks. A value that is only `8080` is still returned, and the caller decides whether to mask it.
         let is_value_public = move || {
             let has_several = value.pieces.len() > 1;
             pieces::ranges(own).all(|it| {
@@ -318,9 +324,11 @@ impl WithheldText {
         }
 
         if let Some(form) = forms.iter().find(|it| has_whole_or_start(wanted, it)) {
+            // The piece is private as a whole, or is the start of a private one that a message has cut off with `…`.
             std::iter::once(0..form.len()).collect()
         } else if forms.iter().any(|it| self.longer.contains(*it)) {
-            // Of `app-blue`, which comes from `app-${COLOR}`, only the value of the variable is private.
+            // `longer` has the pieces that contain a variable's value. Of `app-blue`, which comes from `app-${COLOR}`,
+            // only `blue` is private.
             self.supplied_in(&lowercase).collect()
         } else if looks_generated(piece) && has_start(&self.keys, &lowercase) {
             // The start of a generated key is private too. Docker's error about a size quotes the value without the

@@ -53,7 +53,7 @@ fn by_option(
     if let Some((name, value)) = name.split_once('=') {
         // Java's `-Dname=value` sets the property `name`.
         let name = if dashes == 1 { name.trim_prefix('D') } else { name };
-        if !names_secret(program, name, value) {
+        if !only_refers_to_secret(program, name, value) {
             with_value(name, word, text.len() - value.len(), hits);
         }
         return true;
@@ -70,10 +70,10 @@ fn by_option(
         return true;
     }
 
-    // What remains is an option whose value is the next word. After a single dash, it needs at least four letters to
-    // count as a name: `-password` is one, but `-pw` may be two switches. `level` is how strongly the name suggests a
-    // credential.
+    // What remains is an option whose value is the next word. After a single dash, `-password` is a name, but `-pw` may
+    // be two switches.
     let is_name = is_long || name.len() > 3;
+    // `level` is how strongly the name suggests a credential.
     let (level, is_credential) = match name {
         // `--auth` takes a token in some programs, and a method such as `ldap` in others, so its value decides.
         "auth" => (level_of_auth(next.map_or("", |it| &it.text)), true),
@@ -86,7 +86,7 @@ fn by_option(
     // If another option follows, this one is a switch. `--secret id=npm` only refers to a secret.
     let value = next.filter(|it| !it.text.starts_with('-') && !it.text.contains("id="));
     if let Some(value) = value
-        && !names_secret(program, name, &value.text)
+        && !only_refers_to_secret(program, name, &value.text)
     {
         report(text, value, 0..value.text.len(), level, hits);
     }
@@ -105,7 +105,7 @@ fn level_of_auth(value: &str) -> NameSensitivity {
 }
 
 /// Whether the value of an option names a secret, as in `--secret db` of Docker or `--secret id=npm`.
-fn names_secret(program: &str, option: &str, value: &str) -> bool {
+fn only_refers_to_secret(program: &str, option: &str, value: &str) -> bool {
     let has_fields = value.trim_end_matches('=').contains('=');
     (option == "secret" && (program == "docker" || has_fields))
         || purpose::names_secret(option, value)
@@ -150,7 +150,9 @@ fn by_name(word: &UnquotedWord, hits: &mut Vec<LeakInItem>) {
     if let Some((name, value)) = text.split_once(": ")
         && is_name(name)
     {
-        if name != "PASS" || !describes_test(value) {
+        // A script can print the result of a test in this form, as in `echo "PASS: 3 checks"`.
+        let is_test_result = name == "PASS" && describes_test(value);
+        if !is_test_result {
             report(name, word, text.len() - value.len()..text.len(), name_sensitivity(name), hits);
         }
         return;

@@ -29,6 +29,8 @@ impl Fields {
 
 /// Returns the strings of a service's spec that can have a secret. Images and the names of objects are left out,
 /// because reports always show them.
+///
+/// Each has a *place*, such as `variable DB_URL`, by which the same string is found in another version of the spec.
 pub(super) fn of_service(spec: &ServiceSpec) -> Vec<TextField> {
     let task = &spec.task_template;
     let container = &task.container_spec;

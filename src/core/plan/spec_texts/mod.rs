@@ -66,11 +66,13 @@ fn compare_service(
     spec: &ServiceSpec,
     unknown: &Placeholders,
 ) -> DifferingObject {
+    // A snapshot has hashes in the place of private values. A hash of what `spec` sends is no difference, so it is
+    // turned back into that value.
     let current = revealed_fields(&service.spec, spec);
     let previous = service.previous.iter().flat_map(|it| revealed_fields(it, spec));
     let previous = previous.filter(|it| !current.contains(it)).collect();
 
-    // A report about a task with an error, or about a new image, can quote the previous spec.
+    // Even if no string changes, a report can quote the previous spec if a task has an error or the image is new.
     let has_errors =
         service.tasks.iter().flat_map(|it| &it.all).any(|it| it.error != TaskError::None);
     let has_new_image = service.spec.labels.get(IMAGE_LABEL).is_some_and(|running| {
