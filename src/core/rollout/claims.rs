@@ -50,8 +50,10 @@ impl<'c> CapacityClaims<'c> {
         Self { vacated, total, most, all: Vec::new() }
     }
 
-    /// Records how much of the freed capacity a simulated service takes with its `waiting` pending
-    /// tasks. `turn` is its position in the scheduling order, and `live` counts its tasks per node.
+    /// Records a *claim*: the share of the capacity freed by an update that a service would take with its `waiting`
+    /// pending tasks. Enough claims prove that nothing is left for later services, which then need no simulation.
+    ///
+    /// `turn` is the service's position in the scheduling order, and `live` counts its tasks per node.
     pub(super) fn add(&mut self, turn: usize, demand: &'c Demand<'c>, live: &Live, waiting: usize) {
         // A claim assumes that a node with room for a larger task also accepts this one. That is
         // false if the service needs a GPU or a host port, which a node can lack despite its room.
@@ -72,6 +74,7 @@ impl<'c> CapacityClaims<'c> {
                 tasks as f64 * per_task[resource] as f64 / free[resource].max(1) as f64
             })
         };
+        // `self.total` is the free capacity of all vacated nodes, and `self.most` is the most that one of them has.
         self.all.push(Claim {
             turn,
             demand,
@@ -97,13 +100,16 @@ impl<'c> CapacityClaims<'c> {
     }
 }
 
-/// Whether the pending services with these `claims` use up the capacity that an update frees, and so leave no room
-/// for a later task that is at least as large as theirs.
+/// Whether the pending services with these `claims` use up the capacity that an update frees, and so leave no room for
+/// a later task that is at least as large as theirs.
 ///
-/// If a node accepted that task, it would also have accepted the smaller tasks ahead of it. So each of those services
-/// would have either placed all its tasks, or reached its `max_replicas_per_node` on that node. The first group fits
-/// in the total capacity, and the second in the capacity of that node, so each group's fractions add up to at most 1.
-/// Larger sums prove that no node accepts the task.
+/// The proof is by contradiction. If a node had room for that task, each of the earlier services would have stopped for
+/// another reason than room:
+///
+/// 1. It has placed all its tasks. Those take the fraction `of_total` of all free capacity.
+/// 2. It has reached `max_replicas_per_node` on that node. That takes the fraction `of_node` of the node.
+///
+/// In each of these two groups, the fractions add up to at most 1. Larger sums prove that no node has room.
 fn use_all_capacity<'c>(claims: impl Iterator<Item = &'c Claim<'c>>) -> bool {
     let mut unlimited = [0.0; 2];
     let mut limited = [0.0; 2];

@@ -150,9 +150,9 @@ impl<'a> RolloutRun<'a> {
             return Some(refusal);
         }
 
-        // Hundreds of services can publish the same ports, and the error names only the first, so skip the repeats.
-        // One that has the name of `spec` is a different conflict, and must stay.
         let mut others = self.possible_conflicts(spec, own);
+        // For speed, keep only the first of the services that publish the same ports, which is the one that the error
+        // names. Never drop one with the name of `spec`, because that causes another error.
         others.dedup_by(|(_, later), (_, earlier)| {
             later.endpoint_spec == earlier.endpoint_spec
                 && !later.name.eq_ignore_ascii_case(&spec.name)

@@ -8,7 +8,7 @@ use crate::rollout::run::RolloutRun;
 /// change.
 pub(super) struct CrashLoop {
     service: u32,
-    /// The number of calls to `has_begun` since the update paused or completed.
+    /// The number of calls to `is_outcome_final` since the update paused or completed.
     moments: u32,
 }
 
@@ -23,7 +23,7 @@ impl CrashLoop {
     ///
     /// Such a version can be restarted forever, so this lets the simulation stop early. Call it once per simulated
     /// instant, which `moments` counts. It may return `false` for a while after the outcome is final.
-    pub(super) fn has_begun(&mut self, run: &RolloutRun) -> bool {
+    pub(super) fn is_outcome_final(&mut self, run: &RolloutRun) -> bool {
         let service = &run.state.services[self.service as usize];
         let state = service.status.as_ref().map(|it| it.state);
         // While an updater is at work, it can still replace old tasks or roll the service back.

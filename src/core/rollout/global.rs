@@ -76,10 +76,11 @@ impl RolloutRun<'_> {
         let version = self.state.services[service as usize].version;
         let mut surplus = self.occupants(service, node);
         match self.standing(service, node) {
-            // The node is drained or down, but still in the swarm, so all its tasks are shut down below.
+            // The node is drained or down, but still in the swarm, so all its tasks are surplus.
             Standing::Lost if self.state.node(node).is_some() => {}
             Standing::Eligible => {
-                // A task is *dirty* if it has an outdated spec. Those come first, and are shut down first.
+                // Keep one task that is not *dirty*, which means outdated, or create one if all are. The sorting only
+                // makes the dirty ones shut down first.
                 surplus.sort_by_cached_key(|&it| !self.is_dirty(it, version));
                 match surplus.iter().position(|&it| !self.is_dirty(it, version)) {
                     Some(kept) => _ = surplus.remove(kept),

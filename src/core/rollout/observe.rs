@@ -8,10 +8,14 @@ use crate::rollout::timeline::SlotOrNode;
 use crate::swarm::spec::Mode;
 
 impl RolloutRun<'_> {
-    /// Notifies every component that is interested in `change`.
+    /// Passes a `change` to the simulated parts of Swarm that react to it.
+    ///
+    /// The *reaper* deletes tasks: those that are marked for removal, and the oldest of a slot whose history is full.
+    /// `changed` has the services that the orchestrators must reconcile.
     pub(super) fn observe(&mut self, change: Notification) {
         match change {
             Notification::Created(task) => {
+                // A new task makes the history of its slot longer.
                 self.reap_place(task);
                 self.observe_task(task);
             }
@@ -20,6 +24,7 @@ impl RolloutRun<'_> {
                 self.observe_task(task);
             }
             Notification::Deleted(task) => self.observe_deleted_task(task),
+            // A task that was held back, as by a restart delay, may start.
             Notification::Started(task) => self.notify_updater(task),
             Notification::Service(service) => _ = self.changed.insert(service),
             Notification::Removed(service) => _ = self.changed.remove(&service),
@@ -171,15 +176,17 @@ impl RolloutRun<'_> {
         }
     }
 
-    /// Replaces a task that has ended or lost its node. A task of a global service is replaced only
-    /// if its node is still active and eligible.
+    /// Replaces a task that has ended or lost its node, if its restart policy allows it.
     fn replace_ended_task(&mut self, task: u32) {
         let record = &self.state.tasks[task as usize];
         let version = self.state.services[record.service as usize].version;
+        // A task of a global service can only be replaced on its own node.
         if let SlotOrNode::Node(node) = record.place {
+            // If that is drained, down or removed, the reaction to the node's change shuts the task down or deletes it.
             let Some(machine) = self.state.node(node).filter(|it| !is_lost(Some(it))) else {
                 return;
             };
+            // A node that is paused or fails the constraints gets no new task.
             let is_paused = machine.availability.value == Availability::Pause;
             if is_paused || !self.allows(Some(node), version) {
                 self.state.set_desired_state(task, TaskState::Shutdown);

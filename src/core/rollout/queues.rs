@@ -76,11 +76,8 @@ impl<'a> PendingQueues<'a> {
     /// Returns the indexes of the services whose pending tasks might take the room that an update of the service
     /// `updated` frees. The others can be left out of that simulation, which keeps it fast on a full swarm.
     ///
-    /// Each queue has services with the same requirements. This takes services from it until they have more pending
-    /// tasks than can fit. It starts at the end that `choice` schedules first, or at both ends for a random order.
-    ///
-    /// A *turn* is a position in the scheduling order. `claims` records what the selected services take, and
-    /// `claims.exclude` says whether that certainly leaves nothing for a service with a later turn.
+    /// Each queue has services with the same requirements, so only its first few can get any of that room. A *turn* is
+    /// a position in the scheduling order, which `choice` decides.
     pub(super) fn contenders(
         &self,
         updated: usize,
@@ -95,6 +92,8 @@ impl<'a> PendingQueues<'a> {
         // `vacated` describes the nodes of `updated` as if its tasks had released what they hold.
         let released = services[updated].tasks.iter().map(|(_, held)| held).collect();
         let vacated = VacatedNodes::of(state, &services[updated].demand, released);
+        // `claims` records the room that the selected services take. `claims.exclude` says whether that certainly
+        // leaves nothing for a service with a later turn.
         let mut claims = CapacityClaims::new(&vacated);
         let turn_of = |service: usize| turn(choice, service, services.len());
 
@@ -113,8 +112,8 @@ impl<'a> PendingQueues<'a> {
             }
 
             let candidates = in_turn(choice, queue).copied().filter(|it| it.service != updated);
-            // `head` takes services until they have more than `room` pending tasks. In a random order, it is unknown
-            // which come first, so both ends serve as a sample, and no claims are recorded.
+            // In a random order, it is unknown which services come first, so both ends of the queue serve as a sample,
+            // and no claims are recorded. `head` takes services until they have more than `room` pending tasks.
             if let TieBreaker::Random(_) = choice {
                 let both_ends = head(candidates.clone(), room).chain(head(candidates.rev(), room));
                 contenders.extend(both_ends.map(|it| it.service));

@@ -91,13 +91,13 @@ impl RolloutRun<'_> {
             tasks.iter().copied().filter(move |&it| Stage::of(&records[it as usize]) == stage)
         };
         let spent: Vec<u32> = all(Stage::Spent).take(excess).collect();
-        // Swarm goes through the tasks from the oldest, and stops once it has found enough spent ones. It only counts
-        // the live tasks that it has seen by then.
-        let cutoff = if spent.len() == excess { spent.last() } else { None };
-        let live = all(Stage::Live).filter(|it| cutoff.is_none_or(|last| it < last));
-        // With several live tasks, as during a `start-first` update, one may soon end. A place with too many tasks
-        // then stays queued for the next run.
-        if excess == 0 || live.count() < 2 {
+        // Swarm examines the place again in the next run if it has seen several live tasks, as during a `start-first`
+        // update, because one of them may soon end. It goes through the tasks from the oldest, and sees none after it
+        // has found enough spent ones.
+        let last_seen = if spent.len() == excess { spent.last() } else { None };
+        let seen_live = all(Stage::Live).filter(|it| last_seen.is_none_or(|last| it < last));
+        let stays_queued = excess > 0 && seen_live.count() > 1;
+        if !stays_queued {
             self.reaper.places.remove(&(service, place));
         }
 

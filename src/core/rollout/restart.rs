@@ -50,8 +50,7 @@ pub(super) struct Delay {
 impl RolloutRun<'_> {
     /// Shuts down a task, and creates its replacement if the restart policy allows it.
     pub(super) fn restart(&mut self, task: u32) {
-        // The task has ended while it was still waiting for its own start. `start_if_due` restarts it after that
-        // wait.
+        // The task is still waiting for its own delayed start. `start_if_due` restarts it after that wait.
         if let Some(delay) = self.restarts.delays.get_mut(&task) {
             delay.is_over = true;
             return;

@@ -278,7 +278,11 @@ impl<'a> RolloutRun<'a> {
         }
     }
 
-    /// Completes the summary of a service with its state at the time `end`.
+    /// Returns the summary of the service with this index, once the simulation has ended at the time `end`.
+    ///
+    /// `service.course` has the counts that were collected along the way. This adds the final state: the tasks that are
+    /// `left`, those for which the update is `stuck`, and in `last`, the state and image of each task that should be
+    /// running.
     fn take_course(&mut self, index: u32, end: u64) -> RolloutSummary {
         let stuck = self.stuck_tasks(index);
         let RolloutState { services, tasks, names, .. } = &mut self.state;

@@ -144,7 +144,7 @@ pub(super) fn horizon(spec: &ServiceSpec, tasks: u64, containers: &Containers) -
     let times = [image.prepare, image.start, stop, delay, lifetime, SLOT_OVERHEAD];
     let per_task = times.into_iter().fold(0, u64::saturating_add);
 
-    // A job runs all its tasks again, however many it has at the start.
+    // A replicated job runs all its tasks again, however many it has at the start.
     let tasks = match &spec.mode {
         Mode::ReplicatedJob(it) => it.total_completions.or(it.max_concurrent).unwrap_or(1),
         _ => tasks,

@@ -161,7 +161,7 @@ impl RolloutRun<'_> {
         let counts_ties = false;
         let GroupResult { placed, refused, .. } =
             place(state, demand, &mut owner.live, &failures, count, choice, counts_ties);
-        let is_outdated = owner.version > version;
+        let has_newer_spec = owner.version > version;
         // `settled` is set if only one service's update is simulated. A *bystander* is then a service without an
         // update, which takes part only because it competes for room.
         let is_bystander = world.settled.is_some() && owner.status.is_none();
@@ -171,22 +171,23 @@ impl RolloutRun<'_> {
             assign(world, task, held);
         }
 
-        if is_outdated {
-            // The service has a newer spec, so Swarm does not retry the tasks that found no node. They leave the queue,
-            // and those that are no longer wanted are shut down.
+        if has_newer_spec {
+            // Swarm does not retry the outdated tasks that found no node. They leave the queue, and those that are no
+            // longer wanted are shut down.
             shut_down_unwanted(world, std::mem::take(tasks));
         } else if !tasks.is_empty() && *reported != Some(refused) {
             *reported = Some(refused);
             let build_message = || String::from(no_suitable_node(&refused)).into();
             let message = self.waiting.messages.entry(refused).or_insert_with(build_message);
 
-            // `explain` sets the message and announces a change, which makes the scheduler run again. No report shows a
-            // bystander's messages, so to save time, only its last task gets one. Other services start at the task
-            // index 0, which includes all of their pending tasks.
-            let first_explained =
-                if is_bystander { tasks.last().copied().unwrap_or_default() } else { 0 };
-            for &task in tasks.range(first_explained..) {
-                world.explain(task, message);
+            // No report shows a bystander's messages, so to save time, only one of its tasks gets one. That one is
+            // needed because a new message makes the scheduler run again.
+            if is_bystander && let Some(&last) = tasks.last() {
+                world.explain(last, message);
+            } else {
+                for &task in &*tasks {
+                    world.explain(task, message);
+                }
             }
         }
     }

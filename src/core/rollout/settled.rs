@@ -66,7 +66,7 @@ impl<'a> Settled<'a> {
     /// must be the one for which it was computed.
     ///
     /// A service that has all its tasks can't change while another one is updated, so only its reservations are
-    /// kept. The others, such as one with pending tasks, are *unsettled*, and take part in every simulation.
+    /// kept. The others, such as one with pending tasks, are *unsettled*, and are simulated with the updates.
     pub fn new(
         cluster: &'a Cluster,
         schedule: &'a Schedule<'a>,
@@ -124,23 +124,21 @@ impl<'a> Settled<'a> {
             tasks.push((task.slot.unwrap_or_default(), held));
         }
         let service = SettledService { spec: scheduled.spec, demand, live, tasks };
-        // A service that has exactly the tasks that it should have is settled, and `slots` is their number. It is
-        // `None` if a task is missing or surplus, and for a job.
-        let slots = service.slots(self.cluster);
-
-        // Two more kinds of service are settled, provided that they have no pending task: a job, which does not
-        // progress during another service's update, and a service with an ended task that is not replaced.
+        // The number of tasks, if the service has exactly those that it should have. It is `None` for a job.
+        let complete_slots = service.slots(self.cluster);
+        // A job does not progress during another service's update, and an ended task may never be replaced, as with
+        // `condition: none`. Such a service can only change if it has a pending task.
         let may_end = scheduled.spec.mode.is_job()
             || scheduled.tasks.iter().any(|it| it.fate == TaskDisposition::Ended);
-        let is_at_rest = may_end && scheduled.pending() == 0;
-        if slots.is_none() && !is_at_rest {
+        let is_settled = complete_slots.is_some() || (may_end && scheduled.pending() == 0);
+        if !is_settled {
             self.unsettled.insert(index);
         }
 
         // In a full simulation with random ties, this service's slots would be shuffled, which draws one random number
         // less than there are slots. A simulation that leaves the service out must skip those numbers, to break later
         // ties alike. `skipped_draws` has their running total.
-        let draws = slots.unwrap_or_default().saturating_sub(1);
+        let draws = complete_slots.unwrap_or_default().saturating_sub(1);
         self.skipped_draws.push(self.skipped_draws[index] + draws);
         self.places.entry(scheduled.name).or_insert(index);
         self.conflicts.add(index as u32, scheduled.spec);
@@ -188,7 +186,7 @@ impl<'a> Settled<'a> {
     ) -> Timeline {
         self.play(spec, Action::Update(&spec.name, spec), containers, choice, |run| {
             let mut own = run.state.service(&spec.name).map(CrashLoop::new);
-            run.play_until(&mut |run| own.as_mut().is_some_and(|it| it.has_begun(run)));
+            run.play_until(&mut |run| own.as_mut().is_some_and(|it| it.is_outcome_final(run)));
         })
     }
 

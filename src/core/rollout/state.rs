@@ -152,7 +152,7 @@ impl<'a> RolloutState<'a> {
     /// Adds a service with its running tasks, whose resources are already reserved. Returns its index.
     fn add_settled_service(&mut self, source: &SettledService<'a>, skipped_draws: usize) -> u32 {
         let version = self.add_version_with(source.spec, source.demand.clone());
-        let service = self.add_service_of(version);
+        let service = self.add_service_with_version(version);
         for (slot, held) in &source.tasks {
             let task = self.add_running(service, *slot, held.node, TaskState::Running);
             self.tasks[task as usize].held = Some(held.clone());
@@ -279,13 +279,16 @@ impl<'a> RolloutState<'a> {
 
     pub(super) fn add_service(&mut self, spec: &'a ServiceSpec) -> u32 {
         let version = self.add_version(spec);
-        let service = self.add_service_of(version);
+        let service = self.add_service_with_version(version);
         self.conflicts.add(service, spec);
         service
     }
 
-    /// Adds a service without indexing its name or ports.
-    fn add_service_of(&mut self, version: u32) -> u32 {
+    /// Adds a service without tasks, whose spec is the one with the index `version`, and returns the service's index.
+    /// The orchestrator is notified, so that it creates the missing tasks.
+    ///
+    /// Unlike `add_service`, this does not record its name and ports for the check of conflicts with later specs.
+    fn add_service_with_version(&mut self, version: u32) -> u32 {
         let spec = self.versions[version as usize].spec;
         self.services.push(RolloutService {
             spec,

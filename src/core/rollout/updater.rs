@@ -368,17 +368,19 @@ impl<'a> Updater<'a> {
 }
 
 impl RolloutRun<'_> {
-    /// Reports the outcome of an update, which the task `failed` may have caused. A rollback also
-    /// restores the previous spec, and does not happen without one.
+    /// Sets the status with which an update ends, such as `update paused`. `failed` is the task that caused that, if
+    /// any. A rollback also restores the previous spec.
     fn conclude(&mut self, service: u32, outcome: UpdateEnd, failed: Option<u32>) {
         let record = &mut self.state.services[service as usize];
         let restored = if outcome == UpdateEnd::RolledBack {
+            // Without a previous spec, there is no rollback, and the status stays as it is.
             let Some(previous) = record.previous.take() else { return };
             Some(previous)
         } else {
             None
         };
 
+        // A new spec clears the status, which leaves no update to conclude.
         let Some(before) = &record.status else { return };
         let (state, words) = outcome.status(before.state == UpdateState::RollbackStarted);
         if let Some(version) = restored {
@@ -386,6 +388,7 @@ impl RolloutRun<'_> {
             record.spec = self.state.versions[version as usize].spec;
         }
 
+        // The name of the task is appended when the status is displayed.
         let cause =
             if failed.is_some() { " due to failure or early termination of task " } else { "" };
         self.state.report(service, Some(Status::new(state, [words, cause].concat(), failed)));
@@ -444,10 +447,9 @@ impl RolloutRun<'_> {
 
         let last_stopped = self.stop_all(&blockers);
         let Some((task, state)) = awaited else { return self.pause_worker(updater, worker) };
-        // The restart supervisor starts the task with a delay of 0, but if `stops_first` is set, it waits for the old
-        // one to stop. `expect` then makes the worker wait for that start.
+        // Start the task without a restart delay, but after the old one has stopped if `stops_first` is set.
         self.delay(last_stopped, task, 0, stops_first);
-        updater.expect(worker, task, state);
+        updater.wait_for(worker, task, state);
     }
 
     /// Finds an up-to-date task in the slot, preferring one whose desired state is `Running`.
@@ -532,7 +534,7 @@ impl RolloutRun<'_> {
 
 impl Updater<'_> {
     /// Makes a worker wait for `task`.
-    fn expect(&mut self, worker: usize, task: u32, job: WorkerState) {
+    fn wait_for(&mut self, worker: usize, task: u32, job: WorkerState) {
         self.worker_states[worker] = Some(job);
         self.awaited.insert(task, worker);
         self.ready.push_back(worker);

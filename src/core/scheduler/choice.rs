@@ -81,8 +81,11 @@ impl TieBreaker {
         }
     }
 
-    /// Returns the sorted indexes `some` in the relative order that [`Self::arrange`] would give
-    /// them in a list of `all` items. Consumes the same random numbers as `arrange`.
+    /// Orders a part of a list, such as the services that have pending tasks. `some` has their ascending indexes in a
+    /// list of `all` items.
+    ///
+    /// They get the same relative order as if [`Self::arrange`] ordered the whole list, and this consumes the same
+    /// random numbers. The size of the part therefore doesn't change how later ties are broken.
     pub(super) fn arrange_some(&mut self, all: usize, mut some: Vec<usize>) -> Vec<usize> {
         match self {
             Self::Random(_) if some.len() > 1 => {

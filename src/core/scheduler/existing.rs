@@ -122,9 +122,12 @@ pub(crate) fn take_free_slot(next: &mut u64, is_taken: impl Fn(u64) -> bool) -> 
     slot
 }
 
-/// Rejects tasks whose active node no longer meets their constraints or reservations, like Swarm's
-/// constraint enforcer. Swarm visits the tasks of a node in random order.
+/// Rejects the tasks whose node fails their constraints or lacks room for their reservations, like Swarm's constraint
+/// enforcer. `services` has what each service needs from a node, and its tasks.
+///
+/// Swarm visits the tasks of a node in random order, and this model in the given order.
 pub(super) fn enforce(cluster: &Cluster, services: &mut [(&Demand, &mut Vec<ExistingTask>)]) {
+    // The tasks that hold resources on each node and were not told to stop, as `(service index, task index)`.
     let mut by_node: Vec<Vec<(usize, usize)>> = vec![Vec::new(); cluster.nodes.len()];
     for (service, (_, tasks)) in services.iter().enumerate() {
         for (task, existing) in tasks.iter().enumerate() {
@@ -135,6 +138,7 @@ pub(super) fn enforce(cluster: &Cluster, services: &mut [(&Demand, &mut Vec<Exis
     }
 
     for (node, tasks) in cluster.nodes.iter().zip(by_node) {
+        // A paused node keeps its tasks, and the orchestrator moves those of a drained one.
         if node.availability.value != Availability::Active {
             continue;
         }

@@ -125,14 +125,15 @@ impl<'a> State<'a> {
         Arc::new(FilterResults { first_failure, allowed })
     }
 
-    /// Returns the preference tree for `preferences`, and caches it. A full cache drops its oldest
-    /// tree.
+    /// Returns the tree into which placement `preferences` sort the nodes, such as one branch per zone for
+    /// `spread: node.labels.zone`. The result is cached, and a full cache drops its oldest tree.
     pub(super) fn shape(&mut self, preferences: &[Preference<'a>]) -> Arc<TreeShape> {
         let shapes = &mut self.filter_cache.shapes;
         if let Some((_, shape)) = shapes.iter().find(|(key, _)| key == preferences) {
             return shape.clone();
         }
 
+        // Nodes of one *kind* have the same labels, so the first can stand for the others.
         let nodes = self.kinds.first.iter().map(|&it| self.nodes[it as usize].node);
         let nodes: Vec<&Node> = nodes.collect();
         let shape = Arc::new(TreeShape::new(preferences, &nodes, &self.kinds, &self.by_name));

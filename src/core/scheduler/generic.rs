@@ -108,12 +108,13 @@ pub(super) fn give<'a>(
     for named in names {
         match pools.iter_mut().find(|pool| pool.kind == named.kind).map(|pool| &mut pool.left) {
             Some(Left::Names(left)) => left.push_back(named.name),
+            // A counted pool hands out no names.
             Some(Left::Count(_)) => {}
             None => pools.push(Pool { kind: named.kind, left: Left::Names([named.name].into()) }),
         }
     }
 
-    // The named resources are back, so only the counted ones remain.
+    // Give back the counted resources. A request that was served with names has been given back above.
     for want in wants {
         let Some(count) = want.count.filter(|it| *it > 0) else { continue };
         let is_named = names.iter().any(|it| it.kind == want.kind);

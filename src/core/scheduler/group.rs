@@ -211,14 +211,14 @@ impl<'g, 'a> TaskGroup<'g, 'a> {
     /// node.
     pub(super) fn run(mut self, sampling: Option<Sampling>, counts_ties: bool) -> GroupResult<'a> {
         if sampling.is_some() {
-            // The order of all nodes matters only for the message, so it is computed on demand. Skip the random
-            // numbers that it takes, so that later ties don't depend on that.
+            // The counts in the message depend on the order of all nodes, which is slow to shuffle. Keep a copy of
+            // `choice` to do that only if necessary, and skip its random numbers in either case.
             let mut order = self.choice.clone();
             self.choice.pass(self.own.len());
             self.state.sort_by_tasks();
             self.fill(Vec::new(), sampling, counts_ties);
-            // Only tasks that stay pending get the message. If a node was accepted along the way, Swarm has reset its
-            // counts, and the rejections from its first look at all nodes are not in it.
+            // Only tasks that are `left` pending get the message. Swarm resets its counts whenever it accepts a node,
+            // so its first look at all nodes only shows in them if none was accepted since.
             if self.left > 0 && !self.has_admitted {
                 self.count_last_refusals(&self.state.in_order(&mut order));
             }
@@ -383,19 +383,21 @@ impl TaskGroup<'_, '_> {
             MAX_SHUFFLED
         };
         match &*self.choice {
-            // A random sample can't count ties. A small swarm needs none, because all its nodes can be shuffled.
+            // A random sample can't count ties. It also draws other numbers than a shuffle of all nodes, so it is only
+            // used where that would be slow.
             TieBreaker::Random(_) if counts_ties || node_count <= max_shuffled => None,
             TieBreaker::Random(numbers) => Some(Sampling::Any(numbers.clone())),
+            // In a fixed order, the first of the equally good nodes are enough, unless all must be counted.
             _ if counts_ties => Some(Sampling::All),
             _ => Some(Sampling::First),
         }
     }
 
-    /// Returns nodes that can accept a task, ordered by name or in reverse. The result includes the
-    /// best nodes, one per task, but may contain others.
+    /// Narrows the nodes `among` to a few with room, so that a large swarm need not be ranked as a whole. The result
+    /// includes the best nodes, one per task, but may contain others. It is ordered by name or in reverse.
     ///
-    /// The nodes in `among` must pass the static filters, and must not have changed since
-    /// [`State::sort_by_tasks`] was called.
+    /// The nodes in `among` must pass the filters that don't depend on load, such as constraints. They must not have
+    /// changed since [`State::sort_by_tasks`] was called.
     pub(super) fn shortlist(&self, among: &NodeSet, sampling: &mut Sampling) -> Vec<u32> {
         let mut shortlist = Shortlist {
             group: self,

@@ -76,9 +76,10 @@ fn sort_best(ranks: &mut [Rank], count: usize) {
     ranks[..count].sort_unstable();
 }
 
-/// Sorts the nodes from best to worst for the exhaustive search, which tries every way to break ties. Each decision
-/// multiplies its work, so this only decides which of the equally good nodes get tasks, and their order if that
-/// matters.
+/// Sorts the nodes from best to worst, and lets the exhaustive search decide between equally good ones.
+///
+/// That search tries every option of each decision, so this asks for as few as possible: which of the equal nodes get
+/// tasks, and only if it can matter, in which order.
 fn arrange_ties(nodes: &mut [u32], group: &mut TaskGroup) {
     nodes.sort_by_key(|&node| group.key(node));
     let keys: Vec<NodeSortKey> = nodes.iter().map(|&node| group.key(node)).collect();
@@ -194,14 +195,14 @@ fn record_ties_among(equals: &[RankedNode], outside: u32, group: &mut TaskGroup)
     }
 }
 
-/// Assigns up to `wanted` tasks to `nodes`, which are sorted best first and have room for one.
-/// Returns how many were placed.
+/// Deals out up to `wanted` tasks to `nodes`, as Swarm does, and returns how many were placed. The nodes are sorted
+/// best first, and each has room for at least one task.
 ///
-/// The nodes wait in a queue, which a full node leaves. In its first turn, a node takes tasks until
-/// the next one is strictly better. The last node, and every later turn, gets one task. As in Swarm,
-/// this does not rebalance an unbalanced service.
+/// In the first round, each node takes tasks until its *rival*, the next node in the list, is strictly better. That
+/// lets an emptier node catch up. After that, the nodes take one task each in turn, and a full one drops out. A lower
+/// `group.key` is better.
 fn assign_tasks(nodes: &[u32], wanted: u64, group: &mut TaskGroup) -> u64 {
-    // Each turn is a node, and the node that it must not fall behind to keep the turn.
+    // The last node has no rival.
     let rivals = nodes.iter().skip(1).copied().map(Some).chain([None]);
     let mut queue: VecDeque<_> = nodes.iter().copied().zip(rivals).collect();
     let most = wanted.min(group.left);
@@ -210,7 +211,7 @@ fn assign_tasks(nodes: &[u32], wanted: u64, group: &mut TaskGroup) -> u64 {
     while placed < most
         && let Some((node, rival)) = queue.pop_front()
     {
-        // Swarm does not check the first node again, which matters for the counts in its message.
+        // Swarm does not filter the first node again. Doing so would reset the counts for `no suitable node`.
         if placed == 0 || group.admits(node) {
             group.put(node);
             placed += 1;

@@ -72,10 +72,11 @@ impl Waiting {
     /// scheduler's filters rejected. `has_eligible_node` says whether any remaining node would suit the task if it
     /// had room.
     fn new(refused: &RejectionCounts, has_eligible_node: bool) -> Self {
+        // Different nodes can refuse for different reasons, so these two are recorded besides the main `cause`.
         let is_limited = refused[filters::MAX_REPLICAS] > 0;
         let lacks_resources = has_eligible_node && refused[filters::RESOURCES] > 0;
-        // Swarm tests resources before constraints, so its message can blame the memory of a node that the task could not
-        // use anyway. Ports and the limit of replicas are tested after both, and therefore take precedence.
+        // Swarm tests resources before constraints, so its message can blame the memory of a node that the task could
+        // not use anyway. Ports and the limit of replicas are tested after both, and therefore take precedence.
         let cause = if !has_eligible_node {
             PendingCause::NoEligibleNode
         } else if refused[filters::HOST_PORT] > 0 {
@@ -221,10 +222,12 @@ impl<'a> NodeLossSimulator<'a> {
         next.extend(entry.slots.iter().map(|&slot| ((service, slot), waits.clone())));
     }
 
-    /// Restores the state from before the loss.
+    /// Undoes a simulated loss of the `lost` nodes, so that the next one starts from the same state. `lost_tasks` has
+    /// the indexes of their tasks for each service index.
     fn restore(&mut self, lost: &[u32], lost_tasks: &BTreeMap<usize, Vec<usize>>) {
         for &node in lost {
             self.run.state.lost[node as usize] = false;
+            // The cache has recorded that the lost node refuses every task.
             self.run.state.rejection_cache.touch(node);
         }
 
@@ -237,6 +240,7 @@ impl<'a> NodeLossSimulator<'a> {
             }
         }
 
+        // Remove the replacements. An *unsettled* service can gain or lose tasks in any loss, so it is reset too.
         for service in lost_tasks.keys().chain(&self.unsettled.clone()) {
             self.reset(*service);
         }

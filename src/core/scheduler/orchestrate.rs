@@ -78,10 +78,11 @@ fn replicated(spec: &ServiceSpec, old: &[ExistingTask], replicas: u64, room: u64
         }
     }
 
-    // A replacement keeps its slot, and new replicas take the lowest free ones.
+    // A task that has ended or lost its node is replaced in the same slot, unless that has another live task.
     let restarted = slots.iter().filter(|(_, slot)| slot.waits && slot.live.is_empty());
     work.slots = restarted.map(|(&number, _)| number).collect();
 
+    // New replicas take the lowest free slots, which are numbered from 1.
     let missing = replicas.saturating_sub(slots.len() as u64);
     let planned = missing.min(room.saturating_sub(work.slots.len() as u64));
     work.beyond = missing - planned;
@@ -93,14 +94,19 @@ fn replicated(spec: &ServiceSpec, old: &[ExistingTask], replicas: u64, room: u64
     work
 }
 
-/// Returns the slots that count as replicas, by number.
+/// Groups the existing tasks of a replicated service by slot, such as the 2 of `web.2`. Returns only the slots that
+/// count toward `replicas`.
+///
+/// A slot also counts without a *live* task, when its task has ended or lost its node. It then `waits` for a
+/// replacement, or stays empty if the restart policy forbids one.
 fn occupied_slots(spec: &ServiceSpec, old: &[ExistingTask]) -> BTreeMap<u64, Slot> {
     let mut slots: BTreeMap<u64, Slot> = BTreeMap::new();
     for (index, task) in old.iter().enumerate() {
         let restarts = is_restarted(spec, task.state);
-        // A task that is shutting down frees its slot, unless the restart policy forbids a
-        // replacement.
-        if task.desired == TaskState::Remove || (!task.is_wanted() && restarts) {
+        // A task that was told to stop frees its slot. With `condition: none`, it keeps it until it is removed, because
+        // filling the slot would be a restart.
+        let frees_slot = task.desired == TaskState::Remove || (!task.is_wanted() && restarts);
+        if frees_slot {
             continue;
         }
 

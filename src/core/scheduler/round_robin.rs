@@ -24,7 +24,8 @@ impl<'s, 'a> RoundRobin<'s, 'a> {
     /// loaded. Returns `None` if its result could differ from that of the general algorithm in `group`.
     pub(super) fn new(service: &'s SchedulerService<'a>, state: &State<'a>) -> Option<Self> {
         let demand = &service.demand;
-        // The tasks must be free to choose a node, and arrive together. Those of a job can also wait for one another.
+        // The tasks must be free to choose a node, and arrive together. A job is left out because its pending tasks may
+        // only be waiting for its other tasks to end, and then don't count.
         let is_one_group =
             service.nodes.is_empty() && !service.one_by_one && !service.spec.mode.is_job();
         // Existing tasks, failures, preferences and cluster volumes all affect which node is next.

@@ -244,8 +244,10 @@ impl<'a> SchedulerRun<'a> {
         while self.place_groups() {}
     }
 
-    /// Places the tasks that are bound to a node, for all services in arbitrary order.
+    /// Tries once to place the pending tasks of global services, each of which is bound to one node. Swarm takes them
+    /// in random order, which `choice` stands in for. Those that don't fit stay queued.
     fn place_on_nodes(&mut self) {
+        // The tasks as `(service index, node)`. A *rank* is a service's position in the order by name.
         let mut order: Vec<(usize, u32)> = Vec::new();
         for rank in std::mem::take(&mut self.waiting_on_nodes) {
             let index = self.by_name[rank];
@@ -260,6 +262,7 @@ impl<'a> SchedulerRun<'a> {
             }
         }
 
+        // `place_on_node` has put the refused tasks back in the shuffled order. Restore the order by node.
         for &rank in &self.waiting_on_nodes {
             self.services[self.by_name[rank]].nodes.sort_unstable();
         }

@@ -18,14 +18,15 @@ const SPARSE: usize = 4;
 type Key = (u64, u32);
 
 impl<'a> State<'a> {
-    /// Returns the node on which Swarm would place one more task.
+    /// Returns the node on which Swarm would place one more task: the one with the fewest tasks of the service, which
+    /// `live` counts, and then with the fewest tasks in total. Placement preferences first narrow the choice, as to one
+    /// zone.
     ///
-    /// Returns `None` if no node fits or this fast path cannot decide, for example because a node
-    /// in `fails` might be chosen. The caller must then use the general algorithm.
+    /// This is a fast path for rolling updates, which place one task at a time. `DENSE` and `SPARSE` only choose the
+    /// quickest way to find that node.
     ///
-    /// Rolling updates place one task at a time, so ranking all nodes for each would be slow. The best node has the
-    /// fewest tasks of the service, which `live` counts, and then the fewest tasks in total. `fails` has the nodes
-    /// on which the service has often failed. `DENSE` and `SPARSE` only choose the quickest way to find that node.
+    /// Returns `None` if no node fits or this can't decide, as when Swarm might choose a node in `fails`, on which the
+    /// service has often failed. The caller must then use the general algorithm.
     pub(super) fn best_node(
         &mut self,
         demand: &Demand<'a>,

@@ -7,12 +7,16 @@ pub(crate) struct Replica {
     pub(crate) is_running: bool,
 }
 
-/// Orders `slots`, which must be sorted by number, from the last that Swarm removes to the first.
+/// Sorts the `slots` of a service so that scaling down keeps the first ones, as Swarm does. They must be sorted by
+/// number.
 ///
-/// The nodes take turns to keep a slot, and slots without a node come last. Running slots and low
-/// numbers are preferred, both on a node and within a turn. With 13 or more slots, Swarm's order
-/// within a turn is not known.
+/// Swarm removes tasks from the most crowded nodes first. The result therefore has one slot of each node, then a second
+/// one of each, and so on. Each of these rounds is a *turn*, and slots without a node come last. Running slots and low
+/// numbers are preferred, both on a node and within a turn.
+///
+/// With 13 or more slots, Swarm's order within a turn is not known, and can differ from this one.
 pub(crate) fn by_priority<T>(slots: Vec<T>, describe: impl Fn(&T) -> Replica) -> Vec<T> {
+    // Group the slots by node, each group with its preferred slot first.
     let entry = |(position, slot)| {
         let Replica { node, is_running } = describe(slot);
         (node, !is_running, position)
@@ -20,6 +24,7 @@ pub(crate) fn by_priority<T>(slots: Vec<T>, describe: impl Fn(&T) -> Replica) ->
     let mut entries: Vec<_> = slots.iter().enumerate().map(entry).collect();
     entries.sort_unstable();
 
+    // The rank of each slot is its turn, and then whether it is not running. Lower ranks are kept.
     let mut ranks = vec![(0, false); slots.len()];
     for neighbors in entries.chunk_by(|(node, ..), (next, ..)| node == next) {
         for (turn, &(node, is_idle, position)) in neighbors.iter().enumerate() {

@@ -131,7 +131,9 @@ impl Branch {
 }
 
 impl TreeShape {
-    /// Builds the tree from `nodes`, which holds the first node of each kind.
+    /// Sorts the nodes into a tree with one level for each placement preference, such as one branch per zone for
+    /// `spread: node.labels.zone`. `nodes` has the first node of each *kind*, which is a set of nodes that agree in
+    /// role, labels and the like. `by_name` has all node indexes, sorted by name.
     ///
     /// Preferences that are repeated, or for which all nodes have the same value, have no effect.
     /// They are skipped, which bounds the depth of the tree by the number of labels.
@@ -210,8 +212,11 @@ pub(super) trait FillLeaves {
     fn choice(&mut self) -> &mut TieBreaker;
 }
 
-/// Follows the label values of each node from the root down to a leaf. Returns the edge that leads
-/// to each branch, as its parent and a label value, and the leaf of each node.
+/// Builds the branches of the tree for placement preferences, such as zones and then racks as its `levels`. Each node
+/// follows its label values from the root down to a leaf.
+///
+/// Returns the *edge* that leads to each branch, as the index of its parent and a label value, and then the index of
+/// each node's leaf.
 fn edges_and_leaves<'n>(
     levels: &[Preference],
     nodes: &[&'n Node],

@@ -39,20 +39,23 @@ impl<'a> VacatedNodes<'a> {
         self.nodes.iter().all(|(node, _)| filter_results.first_failure[*node as usize] == ADMITTED)
     }
 
-    /// Returns an upper bound on the number of tasks that fit on the affected nodes, capped at
-    /// `most`.
+    /// Returns how many tasks with this `demand` can at best fit on the nodes that the stopped tasks have left,
+    /// counting up to `most`. `live` counts the tasks of their service on each node.
     pub(crate) fn room(&self, demand: &Demand, live: &Live, most: usize) -> usize {
         let filter_results = self.state.peek_filter_results(demand);
         let filters = DynamicFilters::of(demand);
 
         let mut room = 0;
+        // Skip the nodes that fail a filter that doesn't depend on load, such as a constraint.
         let allowed = self
             .nodes
             .iter()
             .filter(|(node, _)| filter_results.first_failure[*node as usize] == ADMITTED);
         for (index, mut node) in allowed.cloned() {
-            let there = self.state.candidate(index, live.on(index));
-            while room < most && filters.admit(demand, &Candidate { node: &node, ..there }) {
+            // Fill a copy of the node. Its number of tasks of the service is not raised, so `max_replicas_per_node` can
+            // make the real count lower.
+            let candidate = self.state.candidate(index, live.on(index));
+            while room < most && filters.admit(demand, &Candidate { node: &node, ..candidate }) {
                 node.take(demand);
                 room += 1;
             }

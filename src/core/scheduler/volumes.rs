@@ -66,7 +66,8 @@ impl<'a> Volumes<'a> {
         candidates.iter().copied().find(|&it| self.all[it].admits(wanted, index, node))
     }
 
-    /// Attaches either all of a task's volumes or none of them, as Swarm does.
+    /// Records that a task on the `node` with this `index` uses the `wanted` cluster volumes, and returns them. As in
+    /// Swarm, it gets none of them if one is not available there.
     pub(super) fn attach(
         &mut self,
         wanted: &[VolumeUse],

@@ -91,8 +91,7 @@ pub(super) fn has_room<'s, 'a: 's>(
         return true;
     }
 
-    // The finer proof: each service that reserves something must either find a node whatever the others take, or be
-    // ineligible for every `crowded` node, which is one that can fill up.
+    // The finer proof looks at each service that reserves something. A `crowded` node is one that can fill up.
     let crowded = LazyCell::new(|| nodes_that_can_fill_up(&mut state.clone(), &competitors));
     let mut state = state.clone();
     // Services need only one proof if they agree in all that it depends on: their requirements, whether any node with
@@ -104,8 +103,9 @@ pub(super) fn has_room<'s, 'a: 's>(
     });
     distinct.all(|competitor| {
         let filters = state.filter_results(competitor.demand);
-        competitor.always_finds_node(total, &mut state)
-            || crowded.iter().all(|&node| filters.first_failure[node] != ADMITTED)
+        let is_ineligible = |&node: &usize| filters.first_failure[node] != ADMITTED;
+        // The service is safe if the others can't fill all its nodes, or if it can't run on a crowded node anyway.
+        competitor.always_finds_node(total, &mut state) || crowded.iter().all(is_ineligible)
     })
 }
 

@@ -145,9 +145,9 @@ impl<'a> SearchSpace<'a> {
 
         // The search can stop if it has a placement that can't be improved, and enough worse ones to warn about the
         // order: one in all, or on a small swarm one for each stack that might not fit.
-        let has_both_outcomes = self.is_optimal(&search) && self.has_enough_failures(&search);
-        if !has_both_outcomes {
-            // Try every possibility if there are few enough, or else a sample.
+        let is_conclusive = self.is_optimal(&search) && self.has_enough_failures(&search);
+        if !is_conclusive {
+            // Vary the ties between nodes too: in every way if there are few enough, or else in a random sample.
             match self.all_outcomes() {
                 Some(outcomes) => search.complete_with(outcomes),
                 None => {
@@ -165,13 +165,11 @@ impl<'a> SearchSpace<'a> {
         search
     }
 
-    /// Searches the placements of a deploy that also replaces or removes tasks. `updated` has the
-    /// indexes of the services with replaced tasks, and `simulate` runs the whole deploy.
+    /// Searches for a good and a bad order of a deploy that also replaces or removes tasks, which would show that it
+    /// depends on luck. `updated` has the indexes of the services with replaced tasks.
     ///
-    /// A *trial* is one order of the services, with one way to break ties between nodes. `simulate` returns the
-    /// tasks that stay pending in it. The aim is to find a good and a bad trial, which shows that the deploy
-    /// depends on luck. Two cheap proofs come first: that no order can fit, and that every order does.
-    /// `self.active` has the services whose order is varied.
+    /// A *trial* is one order of the services, with one way to break ties between nodes. `simulate` runs the whole
+    /// deploy in that way, and returns the tasks that stay pending. That is slow, so cheap proofs come first.
     ///
     /// The default `PlacementSearch` has no trials, and means that the order is taken not to matter.
     pub(crate) fn search_with_updates(
@@ -179,30 +177,43 @@ impl<'a> SearchSpace<'a> {
         updated: &[usize],
         simulate: &dyn Fn(&SchedulingTrial) -> PendingCounts,
     ) -> PlacementSearch {
-        // Removed tasks and smaller reservations free room, so a lack of capacity is a proof only without them.
+        // No order fits if the tasks reserve more than all nodes have free. Removed tasks and smaller reservations free
+        // room, so that is a proof only without them.
         let keeps_requirements = !self.removes_tasks()
             && updated.iter().all(|&it| self.services[it].keeps_requirements());
-        // So far, `self.active` has only the services that gain tasks.
-        let only_replaces = keeps_requirements && self.active.is_empty();
         if keeps_requirements && self.is_any_order_as_bad() {
             return PlacementSearch::without_room();
         }
 
-        // Replaced tasks need room too, so the order of their services is also varied.
+        // `self.active` has the services whose order is varied. So far, those are the ones that gain tasks.
+        let only_replaces = keeps_requirements && self.active.is_empty();
+        // Replaced tasks need room too.
         self.active.extend(updated);
         self.active.sort_unstable();
         self.active.dedup();
+        // The order can't matter if there is room for the old and the new tasks at once.
         if contention::has_room(&self.state, self.active_services(), TaskScope::All) {
             return PlacementSearch::default();
         }
 
-        // Rollouts are slow to simulate. A routine release, in which each new task fits where the old
-        // one ran, is therefore only searched if it gets stuck.
+        // A routine release, in which each new task fits where the old one ran, is only searched if it gets stuck.
         let default_pending = simulate(SchedulingTrial::DEFAULT);
         if only_replaces && default_pending.is_empty() {
             return PlacementSearch::default();
         }
+        self.sample_rollouts(&default_pending, simulate)
+    }
 
+    /// Simulates a deploy with rolling updates in as many *trials* as the budget allows, until one fits and one
+    /// doesn't. A trial is one order of the services, with one way to break ties between nodes.
+    ///
+    /// `simulate` returns the tasks that stay pending in a trial, as `(service index, number of tasks)`.
+    /// `default_pending` is its result for the default order.
+    fn sample_rollouts(
+        &self,
+        default_pending: &[(usize, usize)],
+        simulate: &dyn Fn(&SchedulingTrial) -> PendingCounts,
+    ) -> PlacementSearch {
         // A rollout also loads the tasks of the services that stay unchanged.
         let running: usize = self.state.nodes.iter().map(|node| node.tasks as usize).sum();
         let cost = (self.trial_cost() + running) * ROLLOUT_COST_FACTOR;
@@ -214,8 +225,9 @@ impl<'a> SearchSpace<'a> {
                 .chain(self.random_trials(affordable_rollouts))
                 .collect()
         } else {
-            // On a large swarm, add only the order that is most likely to end differently.
-            let pending = default_pending.clone();
+            // A large swarm affords few trials, so reuse the default one, and start with the order that is most likely
+            // to end differently.
+            let pending = default_pending.to_vec();
             search.extend([TrialResult { trial: SchedulingTrial::default(), pending }]);
             // If the default order fails, look for one that fits, and vice versa.
             let should_fit = !default_pending.is_empty();

@@ -207,14 +207,14 @@ impl PlacementSearch {
     /// an unlucky order of the services or choice of nodes wastes it.
     pub fn services_at_risk(&self) -> &BTreeSet<usize> {
         self.services_at_risk.get_or_init(|| {
-            // These are the best outcomes, in which no service can gain without another one losing. A task that is
-            // pending in one of them lacks room, and not luck.
+            // The *unbeaten* results are the best ones, in which no service can gain without another one losing. A task
+            // that is pending in one of them lacks room, and not luck.
             let unbeaten = self.unbeaten_results();
             let without_room: BTreeSet<usize> =
                 unbeaten.iter().flat_map(|result| result.pending_services()).collect();
 
-            // If those outcomes differ for a service, it competes with others for too little room. The rest of its
-            // stack then has the same problem.
+            // If only one of `api` and `web` fits, the unbeaten results differ in which one is pending. Their stack
+            // then needs more room than there is, so none of its services is merely unlucky.
             let competing = without_room.iter().filter(|&&index| {
                 unbeaten.iter().any(|it| it.pending_of(index) != unbeaten[0].pending_of(index))
             });
@@ -227,7 +227,8 @@ impl PlacementSearch {
         })
     }
 
-    /// Returns an example for one of the [`Self::services_at_risk`] whose index `is_relevant`.
+    /// Returns a tried order of the services that leaves tasks pending although the swarm has room for them, as an
+    /// example for a warning. The tasks must be those of a service whose index `is_relevant`.
     pub fn unlucky_deploy(&self, is_relevant: &dyn Fn(usize) -> bool) -> Option<UnluckyDeploy> {
         let mut at_risk = self.services_at_risk().clone();
         at_risk.retain(|&index| is_relevant(index));
