@@ -23,13 +23,15 @@ const LONGEST_NAME: usize = 100;
 const LONGEST_LINE: usize = 8192;
 
 /// Returns the byte ranges to mask: each value that follows a credential's name on the same line,
-/// ignoring brackets, quotes and YAML tags in between.
+/// ignoring brackets, quotes and YAML tags in between. The text is not parsed, so this also works on
+/// invalid YAML, such as `DB_PASSWORD: [hunter2`.
 pub fn suspects(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut searched_to = 0;
     let bytes = text.as_bytes();
 
     each_keyword(text, |keyword| {
+        // The keyword, such as `password`, is inside a name or value that has been handled.
         if keyword < searched_to {
             return;
         }
@@ -199,9 +201,10 @@ pub fn in_variable(name: &str, value: &str) -> Vec<Range<usize>> {
     joined(found)
 }
 
-/// Returns the byte ranges of credentials in command lines. Each line is parsed as a command,
-/// ignoring YAML list syntax and quotes.
+/// Returns the byte ranges of the credentials in a text whose lines may be commands, such as the invalid YAML
+/// `test: ["redis-cli", "-a", "hunter2"`.
 pub fn in_commands(text: &str) -> Vec<Range<usize>> {
+    // With a space for each sign of YAML or a shell, a list reads as a command line, and the offsets stay valid.
     let is_syntax = |c: char| "[]{}\"',@*&!%$".contains(c);
     let plain: String = text.chars().map(|c| if is_syntax(c) { ' ' } else { c }).collect();
 

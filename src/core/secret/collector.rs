@@ -60,13 +60,15 @@ impl LeakCollector {
             return self.take(range, None);
         }
 
-        // A default such as `${PASSWORD:-changeme}` is a minor leak, unless it has the format of a token or key.
+        // What has the format of a token or key is taken to be real, whatever words it contains.
         let has_secret_format = matches!(found.kind, LeakKind::Token { .. } | LeakKind::PrivateKey);
         let gravity = if has_secret_format {
             found.gravity
         } else if is_stand_in(&found, &written.text) {
+            // The value shows that it is not real, as `fake_api_key` does.
             LeakSeverity::Placeholder
         } else if in_default && is_sample(value) {
+            // A default such as `${PASSWORD:-changeme}` is only an example.
             found.gravity.min(LeakSeverity::Minor)
         } else {
             found.gravity

@@ -58,16 +58,25 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
         return follows_text || name_sensitivity(name) == NameSensitivity::None;
     }
 
-    // An ordinary name is a part of a password if it is in the middle of a word, as in `pa$word`. There are two
-    // exceptions: the name suggests a credential itself, or the word is composed on purpose. The three tests below
-    // recognize `shop-$stage`, `$app$stage` and `shop$STAGE`, in that order.
-    let is_joined = before.ends_with(['-', '_', '.', '@']);
+    // An ordinary name is a part of a password only in the middle of a word, as in `pa$word`. Even there, a name with a
+    // keyword such as `password` is meant as a variable.
+    follows_text
+        && !is_composed_on_purpose(before, name)
+        && name_sensitivity(name) == NameSensitivity::None
+}
+
+/// Whether the text `before` a variable `$name` in the same word suggests that the user joined the two on purpose.
+fn is_composed_on_purpose(before: &str, name: &str) -> bool {
+    // As in `shop-$stage`.
+    let follows_separator = before.ends_with(['-', '_', '.', '@']);
+    // As in `$app$stage`.
     let follows_variable = before
         .strip_prefix('$')
         .is_some_and(|it| !is_jumbled_name(&it[..name_length(it.as_bytes())]));
-    let is_upper_after_lower = !has_lower && before.bytes().all(|it| it.is_ascii_lowercase());
-    let is_composed_name = is_joined || follows_variable || is_upper_after_lower;
-    follows_text && !is_composed_name && name_sensitivity(name) == NameSensitivity::None
+    // As in `shop$STAGE`.
+    let is_upper_after_lower = !name.bytes().any(|it| it.is_ascii_lowercase())
+        && before.bytes().all(|it| it.is_ascii_lowercase());
+    follows_separator || follows_variable || is_upper_after_lower
 }
 
 /// Returns the part of a word that precedes the offset `end`, up to [`CONTEXT`] bytes of it.

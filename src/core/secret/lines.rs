@@ -66,7 +66,11 @@ fn find_in_output(range: Range<usize>, written: &InterpolatedText, found: &mut L
         // The output differs from the source if it has an escape, or a format of `printf`.
         let content = &text[line.clone()];
         let is_literal = !content.contains('\\') && !content.contains("%s");
-        if !is_literal || is_comment(content) || is_tagged_message(content) {
+        if !is_literal {
+            continue;
+        }
+        // Neither a comment nor a log line that starts with `[INFO]` is a setting.
+        if is_comment(content) || is_tagged_message(content) {
             continue;
         }
 
@@ -229,6 +233,7 @@ impl<'a> Reader<'a> {
             _ if self.has_users && name.starts_with("user_") => "password",
             _ => name,
         };
+        // Remember the `DB_PASSWORD` of `name: DB_PASSWORD` for the next setting only.
         self.named = (name == "name").then(|| &text[value.clone()]);
 
         // Without quotes, the value may be computed, as in `password = auth.read(path)`.
@@ -477,8 +482,8 @@ fn attributes<'a>(text: &'a str, range: &Range<usize>) -> Vec<(&'a str, Range<us
     found
 }
 
-/// Parses a directive with a one-word value, such as `requirepass value` or `secret "value";`.
-/// Unless the name means a password, the value must be quoted, look random or set a header.
+/// Parses a line that sets a credential without `=` or `:`, such as `requirepass hunter2` or `secret "hunter2";`, into
+/// the name and the byte range of the unquoted value. Returns `None` for any other line.
 fn directive<'a>(text: &'a str, range: &Range<usize>) -> Option<(&'a str, Range<usize>)> {
     let line = &text[range.clone()];
     // After these directives of nginx and Apache, the name is that of the header, such as `X-Api-Key`.

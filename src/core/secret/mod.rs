@@ -102,13 +102,17 @@ pub(crate) fn find_in_script(script: &str) -> Vec<Leak> {
     find_in(&Text { name: None, value: script, context: Context::Config }, true)
 }
 
+/// Runs the detectors that suit the context of a text, and returns the credentials that they find. `is_script` says
+/// that the text is a shell script.
 fn find_in(text: &Text, is_script: bool) -> Vec<Leak> {
+    // In this context, only a format such as a token's reveals a credential, and none is that short.
     if text.context == Context::Other && text.value.len() < SHORTEST {
         return Vec::new();
     }
 
     let written = read(text.value, text.context);
     let mut found = LeakCollector::default();
+    // Formats come first, so that a token is reported as such, and not just as the value of a secret name.
     find_shapes(text, &written, &mut found);
 
     let whole = 0..written.text.len();
@@ -118,6 +122,7 @@ fn find_in(text: &Text, is_script: bool) -> Vec<Leak> {
         Context::EnvFile => lines::find(Context::EnvFile, &written, None, &mut found),
         Context::Command | Context::Healthcheck => command::find(&whole, &written, &mut found),
         Context::Other => {}
+        // The value of a variable, label, build argument or option. With several lines, it can be a whole config file.
         context => {
             if written.text.contains('\n') {
                 lines::find(Context::Config, &written, script.as_ref(), &mut found);
@@ -127,6 +132,7 @@ fn find_in(text: &Text, is_script: bool) -> Vec<Leak> {
     }
 
     let mut leaks = found.leaks();
+    // A config file can list users with the salts of their password hashes, which need not be secret.
     if text.context == Context::Config {
         user_salt::remove(&mut leaks, text.value);
     }

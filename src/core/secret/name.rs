@@ -196,8 +196,9 @@ pub(super) fn name_sensitivity(name: &str) -> NameSensitivity {
         words.pop();
     }
 
-    // The last word can show that the value is only something about a credential.
     let Some(&last) = words.last() else { return NameSensitivity::None };
+    // A last word as in `SECRET_NAME` only describes a credential. It doesn't if it completes a keyword itself, as in
+    // Vault's `ROOT_TOKEN_ID`.
     if lists().head_nouns.contains(last) && last_word_level(&words).is_none() {
         return NameSensitivity::None;
     }
@@ -318,20 +319,22 @@ fn keywords() -> &'static Prefilter {
         let endings = PASSWORDS.into_iter().chain(SHORT_PASSWORDS).chain(SECRETS);
         let mut words: Vec<&str> = listed.chain(endings).collect();
         for (row, ..) in PATTERNS.iter().filter(|(.., level)| *level > NameSensitivity::None) {
-            // One word of a sequence is enough. The longest gives the fewest false matches.
-            let shortest = |it: &&str| it.split('|').map(str::len).min();
-            words.extend(row.split(' ').max_by_key(shortest).unwrap_or_default().split('|'));
+            // A name that fits a row such as `primary key|keys` has all of its words, so one is enough. The longest
+            // gives the fewest false matches, and a word with alternatives is as long as the shortest of them.
+            let length = |it: &&str| it.split('|').map(str::len).min();
+            let longest = row.split(' ').max_by_key(length).unwrap_or_default();
+            words.extend(longest.split('|'));
         }
 
         // Drop keywords that contain a shorter keyword, which matches wherever they do.
         words.sort_unstable_by_key(|it| (it.len(), *it));
-        let mut least: Vec<&str> = Vec::new();
+        let mut kept: Vec<&str> = Vec::new();
         for word in words {
-            if !least.iter().any(|it| word.contains(it)) {
-                least.push(word);
+            if !kept.iter().any(|it| word.contains(it)) {
+                kept.push(word);
             }
         }
-        Prefilter::of_any_case(least.into_iter())
+        Prefilter::of_any_case(kept.into_iter())
     })
 }
 

@@ -119,32 +119,45 @@ fn credential_at_level(
     found: &mut LeakCollector,
 ) {
     let value = &written.text[range.clone()];
-    let (gravity, certainty) = match level {
+    let (level, certainty) = match level {
         // A `_FILE` variable whose value looks random probably holds the secret instead of its
         // path.
         NameSensitivity::None if is_file(name) && looks_random(value) => {
-            (classify_credential(value, NameSensitivity::Evidence), SecretCertainty::Low)
+            (NameSensitivity::Evidence, SecretCertainty::Low)
         }
         // So may a `DB_PASSWORD_FILE` whose value looks like neither a path nor the name of a secret.
         NameSensitivity::None if may_replace_path(name, value) => {
-            (classify_credential(value, NameSensitivity::Password), SecretCertainty::Low)
+            (NameSensitivity::Password, SecretCertainty::Low)
         }
         NameSensitivity::None => return,
-        _ if lists_numeric_ids(name, value) || is_public_id(name, value) => return,
-        // The value is the name of a Docker secret, or a quantity as in `TOKEN_BUDGET=4000`.
-        NameSensitivity::Secret if names_secret(name, value) => return,
-        NameSensitivity::Secret if is_number(value.trim()) && is_amount(name) => return,
-        // Under a password's name, only a number of up to 5 digits is taken for a quantity.
-        NameSensitivity::Password if is_small_number(value.trim()) && is_amount(name) => return,
-        NameSensitivity::Evidence => (classify_credential(value, level), SecretCertainty::Low),
-        NameSensitivity::Secret => (classify_credential(value, level), SecretCertainty::Medium),
-        NameSensitivity::Password => (classify_credential(value, level), SecretCertainty::High),
+        _ if is_ordinary_setting(name, level, value) => return,
+        NameSensitivity::Evidence => (level, SecretCertainty::Low),
+        NameSensitivity::Secret => (level, SecretCertainty::Medium),
+        NameSensitivity::Password => (level, SecretCertainty::High),
     };
 
-    if let Some(gravity) = gravity {
+    if let Some(gravity) = classify_credential(value, level) {
         let range = trimmed(&written.text, range);
         found
             .add(written, RawLeak { range, kind, name: Some(name.to_owned()), gravity, certainty });
+    }
+}
+
+/// Whether a `name` and its `value` together show that it is no credential, although the name alone suggests one as
+/// strongly as `level` says.
+fn is_ordinary_setting(name: &str, level: NameSensitivity, value: &str) -> bool {
+    // IDs grant no access, as in `SECRET_READER_UIDS=0:10001`, or the subnets in `PRIVATE_SUBNETS`.
+    if lists_numeric_ids(name, value) || is_public_id(name, value) {
+        return true;
+    }
+    match level {
+        // The value is the name of a Docker secret, or a quantity as in `TOKEN_BUDGET=4000`.
+        NameSensitivity::Secret => {
+            names_secret(name, value) || (is_number(value.trim()) && is_amount(name))
+        }
+        // A longer number may well be a password, so only one as small as in `PASS_REQS=300` is a quantity.
+        NameSensitivity::Password => is_small_number(value.trim()) && is_amount(name),
+        NameSensitivity::None | NameSensitivity::Evidence => false,
     }
 }
 
@@ -221,7 +234,7 @@ fn users(name: &str, range: Range<usize>, written: &InterpolatedText, found: &mu
     }
 }
 
-/// Checks Redis Commander's `label:host:port:database:password` entries.
+/// Reports the passwords in Redis Commander's comma-separated `label:host:port:database:password` entries.
 fn redis_hosts(
     name: &str,
     range: &Range<usize>,

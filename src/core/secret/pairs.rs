@@ -25,18 +25,19 @@ pub(super) fn find(
         return with_colons(range, written, found);
     }
 
-    // The separator is not known, so try `;` (`Server=db;Password=…`), `,` (mount options), `&` (the query of a URL)
-    // and spaces, in that order. The first that yields credible pairs wins.
-    //
-    // The number beside each is how many pairs show that the text is such a list. With fewer, the `=` may be other
-    // syntax, so `credible_pairs` usually wants a value that looks random. After the `?` of a URL, one pair is enough.
-    // A known list with a single pair is caught by the `,` row, so the `;` row need not allow for it.
+    // A single `=` may be other syntax, so it takes two pairs to show that a text is a list. With fewer,
+    // `credible_pairs` usually wants a value that looks random.
     let min_pairs = if is_known_list { 1 } else { 2 };
     let query_start = text.find('?').map_or(text.len(), |it| it + 1);
+    // The separator is not known, so each is tried with its minimum of pairs. The first that yields any wins.
     let splittings = [
+        // As in `Server=db;Password=…`. A known list with a single pair is left to the next row.
         (settings(text), 2),
+        // As in the mount options `username=ann,password=…`.
         (pieces(text, 0, |it| it == ','), min_pairs),
+        // After the `?` of a URL, one pair is enough.
         (pieces(text, query_start, |it| it == '&'), 1),
+        // As in `host=db password=…`.
         (words(text), min_pairs),
     ];
 
@@ -140,7 +141,10 @@ fn settings(text: &str) -> Vec<Range<usize>> {
     settings
 }
 
-/// Returns the offset of the `;` or the end after the value that starts `text`, if that value is quoted.
+/// Measures a value of a connection string that is in quotes or braces, and so can contain a `;`, as in `Pwd={a;b};`.
+///
+/// `text` starts after the `=`. Returns the offset of the `;` that follows the value, or the length of `text` for the
+/// last one. Returns `None` if the value is not quoted as a whole.
 fn quoted_length(text: &str) -> Option<usize> {
     /// The most bytes of a value that are examined.
     const LONGEST: usize = 512;

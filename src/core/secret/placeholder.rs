@@ -41,25 +41,27 @@ fn is_constant(value: &str) -> bool {
 
 /// Whether the value has template delimiters, such as `<…>`, `[…]`, `((…))`, `#{…}#`, `__X__`, `%X%` or `@X@`.
 ///
-/// Such a value, like `<your-password>`, is meant to be replaced, so it is no leak.
+/// Such a value, like `<your-password>`, is meant to be replaced.
 fn is_wrapped(value: &str) -> bool {
-    let inside =
-        |open: &str, close: &str| value.strip_circumfix(open, close).filter(|it| !it.is_empty());
-    let is_upper_snake_case = |it: &str| {
-        it.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_')
-    };
-
     // A tag such as `<token>` can stand anywhere in the value. It starts with a letter, and has at least two bytes
     // between its brackets.
     let has_angle_tag = value.find('<').is_some_and(|open| {
         let close = value[open..].find('>');
         close.is_some_and(|close| close > 2 && value.as_bytes()[open + 1].is_ascii_alphabetic())
     });
-
-    // A generated password such as `Kx9<Tq27>Lm4` can contain both brackets.
+    // A generated password such as `Kx9<Tq27>Lm4` can contain both brackets by chance.
     let is_generated =
         looks_like_password(value) && !value.starts_with('<') && !value.ends_with('>');
+    if has_angle_tag && !is_generated {
+        return true;
+    }
 
+    // The other delimiters must enclose the whole value.
+    let inside =
+        |open: &str, close: &str| value.strip_circumfix(open, close).filter(|it| !it.is_empty());
+    let is_upper_snake_case = |it: &str| {
+        it.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit() || byte == b'_')
+    };
     let is_in_square_brackets = || inside("[", "]").is_some_and(|it| !it.contains(']'));
     let is_template_variable = || {
         [("#{", "}"), ("#{", "}#"), ("((", "))")]
@@ -72,8 +74,7 @@ fn is_wrapped(value: &str) -> bool {
             .any(|(open, close)| inside(open, close).is_some_and(is_upper_snake_case))
     };
 
-    let has_tag = has_angle_tag && !is_generated;
-    has_tag || is_in_square_brackets() || is_template_variable() || is_delimited_constant()
+    is_in_square_brackets() || is_template_variable() || is_delimited_constant()
 }
 
 /// Whether the value repeats one filler character, as in `xxxxxxxx`, `****` or `xxxx-xxxx`.
@@ -86,8 +87,10 @@ fn is_filler(value: &str) -> bool {
 
 /// Whether the value asks to be replaced, as in `insert-token-here`.
 fn is_phrase(value: &str) -> bool {
-    const GLUED: &[&str] =
+    /// Words that mark a placeholder by themselves.
+    const MARKERS: &[&str] =
         &["replaceme", "redacted", "todo", "fixme", "tbd", "dummy", "notset", "placeholder"];
+    /// Words that describe the missing value.
     const WHAT: &[&str] = &[
         "password", "passwd", "pass", "secret", "token", "key", "api", "here", "strong", "db",
         "value", "own", "the", "your", "a",
@@ -98,17 +101,21 @@ fn is_phrase(value: &str) -> bool {
     let words: Vec<&str> = words.iter().collect();
     let next = |at: usize| words.get(at + 1).copied().unwrap_or_default();
     words.iter().enumerate().any(|(at, &word)| match word {
+        // As in `your-secret` and `put-in-your-token`.
         "your" => at == 0 || words[at + 1..].iter().any(|it| WHAT.contains(it)),
         "replace" => matches!(next(at), "me" | "this" | "with" | "by"),
+        // As in `change_me_please` and `changeme-db-password`.
         "change" => asks_for_change(&words[at + 1..]),
         "changeme" => has_instruction(&words[at + 1..]),
-        // The bare word is a weak password, and digits suggest a generated one.
+        // As in `example-api-key`. The word alone is a weak password, and so is one with digits, such as `example123`.
         "example" if value.contains(char::is_numeric) => false,
         "example" => at == 0 && words.len() > 1 && words.last().is_some_and(|it| WHAT.contains(it)),
         "not" => next(at) == "set",
+        // As in `token-here` and `insert-token`.
         "here" => at > 0 && WHAT.contains(&words[at - 1]),
         word if VERBS.contains(&word) => at == 0 && WHAT.contains(&next(at)),
-        word => (GLUED.contains(&word) || is_glued_phrase(word)) && words.len() < 4,
+        // As in `TODO` and `yourapikeyhere`. Four words, as in `horse-dummy-staple-battery`, count as a passphrase.
+        word => (MARKERS.contains(&word) || is_glued_phrase(word)) && words.len() < 4,
     })
 }
 

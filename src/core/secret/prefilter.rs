@@ -61,7 +61,7 @@ impl Prefilter {
         // There is an entry for each byte value, and one more for the end of the last group.
         let mut starts = vec![0; 257];
         for it in &mut keywords {
-            // `head` has the first four bytes, and `mask` selects those that exist in a shorter keyword.
+            // Fold `head`, the keyword's first four bytes, like the input. `mask` spares the padding of a shorter one.
             it.head |= fold & it.mask;
             starts[usize::from(it.text.as_bytes()[0]) + 1] += 1;
             // For a keyword shorter than three bytes, mark every possible continuation.

@@ -266,8 +266,8 @@ impl Walk<'_> {
             }
 
             self.add_passage(range);
-            // A client takes a here-string like the output of `echo`, but a filter such as `grep` only searches it. The
-            // lines of a document need no such record, because they are searched like any other line.
+            // In `cat <<< "…" > FILE`, the data shares its line with the command, unlike that of a document.
+            // Record it as text that the script writes, unless a filter such as `grep` only searches it.
             if !is_document
                 && !FILTERS.contains(&program)
                 && let Some(string) = content(text, *at)
@@ -286,7 +286,8 @@ impl Walk<'_> {
             return;
         }
 
-        // The line in which an assignment starts must count as code, so its first byte stays out of the passage.
+        // A line counts as code if its first byte does. That must hold for the line that starts `NAME="…`, so the
+        // passage starts one byte into an assignment.
         let mut literal_start = at + usize::from(is_assignment(word));
         let is_command = |piece: &ShellPiece| {
             matches!(piece.kind, PieceKind::Expansion { .. }) && piece.text.starts_with("$(")

@@ -50,6 +50,7 @@ pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
 
 /// Returns the SQL keyword that introduces a password in the quote at byte `at`, if there is one.
 fn keyword_before(text: &str, at: usize) -> Option<&'static str> {
+    // SQL Server writes `PASSWORD = '…'`, and a shell can escape the quote.
     let before = text[..at].trim_end_matches([' ', '=', '\\']).as_bytes();
     let ends_with = |word: &str| {
         let start = before.len().checked_sub(word.len());
@@ -63,6 +64,8 @@ fn keyword_before(text: &str, at: usize) -> Option<&'static str> {
         return None;
     };
 
+    // Both words are common elsewhere, so the statement must be one that sets a password: `CREATE USER` or the like,
+    // or one with `IDENTIFIED`. That can stand apart, as in `IDENTIFIED WITH plugin BY '…'`.
     let near = String::from_utf8_lossy(&before[before.len().saturating_sub(MAX_LENGTH)..]);
     let statement = near.rsplit(';').next().unwrap_or_default().to_ascii_lowercase();
     let sets_password = if keyword == "PASSWORD" {

@@ -7,6 +7,13 @@ use crate::secret::leak::LeakKind;
 use crate::secret::name::{NameSensitivity, name_sensitivity};
 use crate::secret::segments::segments;
 
+/// Words for what a placeholder stands in for.
+const NOUNS: [&str; 8] = ["credential", "key", "one", "pass", "password", "pw", "secret", "token"];
+
+/// Words that can stand around the noun of a placeholder.
+const FILLERS: [&str; 10] =
+    ["a", "access", "api", "client", "fake", "is", "my", "test", "this", "value"];
+
 /// Whether a `leak` in an interpolated `text` only stands in for a credential.
 pub(super) fn is_stand_in(leak: &RawLeak, text: &str) -> bool {
     let Some(value) = text.get(leak.range.clone()) else { return false };
@@ -42,12 +49,6 @@ fn is_chosen_by_owner(name: &str) -> bool {
 
 /// Whether a value is only words, which say that it is not real, as in `this-is-not-a-real-token` or `fake_api_key`.
 fn says_not_real(value: &str) -> bool {
-    /// Words that can stand around the noun of a placeholder.
-    const FILLERS: [&str; 10] =
-        ["a", "access", "api", "client", "fake", "is", "my", "test", "this", "value"];
-    const NOUNS: [&str; 8] =
-        ["credential", "key", "one", "pass", "password", "pw", "secret", "token"];
-
     // Digits and scattered capitals show a generated part.
     let is_word = |word: &str| {
         word.chars().all(char::is_alphabetic)
@@ -63,25 +64,29 @@ fn says_not_real(value: &str) -> bool {
     let without_articles: Vec<_> =
         words.iter().copied().filter(|it| !matches!(*it, "a" | "the")).collect();
     let has_not_real = without_articles.windows(2).any(|it| it == ["not", "real"]);
-
-    // `notarealkey` has no separators, so the `rest` after "not real" or "not a real" must show that it is meant so.
-    let completes_denial = |rest: &str| {
-        // `not-really-needed` and `not-really-a-password` are placeholders, but `not-really-secure` is a password.
-        if let Some(after_really) = rest.strip_prefix("ly") {
-            return matches!(after_really, "needed" | "used")
-                || NOUNS.contains(&after_really.trim_start_matches('a'));
-        }
-        // "Is" doesn't count, because it also continues `notrealistic`.
-        rest.is_empty()
-            || FILLERS.iter().chain(&NOUNS).any(|it| rest.starts_with(it) && *it != "is")
-            || NOUNS.iter().any(|it| rest.ends_with(it))
-    };
-    let denies = has_not_real || after_denial(&words.concat()).is_some_and(completes_denial);
+    // The phrase can also lack separators, as in `notarealkey`.
+    if has_not_real || after_denial(&words.concat()).is_some_and(completes_denial) {
+        return true;
+    }
 
     // A passphrase such as `fake-horse-staple` can have "fake" too, so all other words must be generic.
     let is_filler =
         |it: &&str| FILLERS.contains(it) || name_sensitivity(it) > NameSensitivity::None;
-    denies || (words.len() > 1 && words.contains(&"fake") && words.iter().all(is_filler))
+    words.len() > 1 && words.contains(&"fake") && words.iter().all(is_filler)
+}
+
+/// Whether a value that starts with the letters `notreal` or `notareal` is a placeholder, as `notarealkey` is. `rest`
+/// has its remaining letters, without separators.
+fn completes_denial(rest: &str) -> bool {
+    // `not-really-needed` and `not-really-a-password` are placeholders, but `not-really-secure` is a password.
+    if let Some(after_really) = rest.strip_prefix("ly") {
+        return matches!(after_really, "needed" | "used")
+            || NOUNS.contains(&after_really.trim_start_matches('a'));
+    }
+    // A generic word must follow, or end the value. "Is" doesn't count, because it also continues `notrealistic`.
+    rest.is_empty()
+        || FILLERS.iter().chain(&NOUNS).any(|it| rest.starts_with(it) && *it != "is")
+        || NOUNS.iter().any(|it| rest.ends_with(it))
 }
 
 /// Whether a token or a client secret is only the `name` of its variable, or the end of that.

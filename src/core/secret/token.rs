@@ -285,7 +285,8 @@ pub(super) fn find_hashes(raw: &str, found: &mut LeakCollector) {
     }
 }
 
-/// Reports a value that has the token format associated with its name.
+/// Reports the value at `range` if it has a token format that counts only under certain names. For example, 40
+/// characters of base64 are an AWS key only under a `name` such as `AWS_SECRET_ACCESS_KEY`.
 pub(super) fn find_named(
     name: &str,
     range: &Range<usize>,
@@ -296,6 +297,7 @@ pub(super) fn find_named(
     let table = table();
     let named = table.named.iter().map(|it| &table.shapes[*it]);
 
+    // The formats spell names like `aws_secret`. `name` is converted only once a value is long enough for one.
     let mut lower = None;
     for shape in named.filter(|it| value.len() >= it.least) {
         let lower = lower.get_or_insert_with(|| name.to_ascii_lowercase().replace(['.', '-'], "_"));
@@ -332,9 +334,8 @@ fn report(
 
     let provider = shape.provider;
     let kind = shape.kind;
-    let is_key = kind.starts_with("private-key-pem") || kind == "putty-key";
-    // The pattern matches only the `BEGIN` line. Extend the range to the body, and drop headers that are only
-    // search patterns or templates.
+    // The pattern of a PEM key matches only its `BEGIN` line. Extend the range to the body, and drop a header that is
+    // only a search pattern or a template.
     let (range, gravity) = if kind == "private-key-pem" {
         let Some(key) = pem_key(&written.text, range) else { return };
         key
@@ -342,6 +343,8 @@ fn report(
         (range, gravity)
     };
 
+    // In `tokens.tsv`, password hashes and private keys have made-up providers. A PEM key can also be in base64.
+    let is_key = kind.starts_with("private-key-pem") || kind == "putty-key";
     let kind = match provider {
         "hash" => LeakKind::Hash { scheme: kind },
         "generic" if is_key => LeakKind::PrivateKey,

@@ -103,7 +103,7 @@ fn toml_records(text: &str) -> Vec<Range<usize>> {
         let start = end;
         end += line.len();
         if let Some(header) = line.trim_end().strip_circumfix('[', ']') {
-            // `[users.ann]` gives `users`, and `[[users]]` gives `users]`, whose bracket the comparison ignores.
+            // The collection is `users` in both `[[users]]` and `[users.ann]`. `is_one_of` ignores the leftover `]`.
             let collection = header.strip_prefix('[').or_else(|| header.rsplit('.').nth(1));
             is_in_record = collection.is_some_and(|it| is_one_of(it, COLLECTIONS));
         }

@@ -50,6 +50,7 @@ fn is_closing(delimiter: char, before: &str, after: &str) -> bool {
         || before.trim_end_matches(|it: char| it.is_alphanumeric() || "+:/".contains(it));
     match delimiter {
         '"' | '\'' | '`' => before.contains(delimiter),
+        // Unlike a quote, these must open right before the URL, as in `(http://web)`.
         '|' => before_scheme().ends_with('|'),
         ')' => before_scheme().ends_with('('),
         '>' => before_scheme().ends_with('<'),
@@ -173,28 +174,30 @@ fn starts_with_host(text: &str) -> bool {
     is_host || has_port() || has_query || is_word_with_long_path()
 }
 
-/// Whether the text between `:` and `@` is a port and more, as in `8080/packages/` or `1433;user=ann`.
+/// Whether the text between a `:` and an `@` of a URL is a port and more, as in `8080/packages/` or `1433;user=ann`.
+/// Otherwise, it is a password, which can start with digits too.
 fn starts_with_port(text: &str, is_http: bool) -> bool {
     let rest = text.trim_start_matches(|it: char| it.is_ascii_digit());
     if text[..text.len() - rest.len()].parse::<u16>().is_err() {
         return false;
     }
 
-    let Some(separator) = rest.chars().next() else { return false };
-    let may_be_url_text = || !looks_like_password(rest);
-    let continues_address = match separator {
+    // Only some punctuation can follow a port. Digits alone, as in `mysql://app:4711@db`, are a password.
+    let can_follow_port = |it: &char| "/?#,;".contains(*it) || is_delimiter(*it);
+    let Some(separator) = rest.chars().next().filter(can_follow_port) else { return false };
+    // A password hardly has a part like `user=ann`.
+    if has_parameter(rest) {
+        return true;
+    }
+
+    match separator {
         // The path of a web address often has an `@`, as in `/@scope/name`. Other schemes rarely have one there.
-        '/' => is_http || may_be_url_text(),
-        // These only separate parameters.
+        '/' => is_http || !looks_like_password(rest),
+        // In an address, a parameter would follow these.
         ',' | ';' => false,
         // Only a web address has a query, a fragment or quoted text after it without any parameter.
-        _ if separator == '?' || separator == '#' || is_delimiter(separator) => {
-            is_http && may_be_url_text()
-        }
-        _ => return false,
-    };
-    // A password hardly has a part like `user=ann`.
-    continues_address || has_parameter(rest)
+        _ => is_http && !looks_like_password(rest),
+    }
 }
 
 /// Whether the text contains `name=value`. A final `=` can be Base64 padding.

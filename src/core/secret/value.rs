@@ -39,7 +39,8 @@ const HARMLESS: &[(Test, NameSensitivity)] = &[
 /// `Evidence` for a vague name such as `KEY`, under which the value itself must look like a key.
 pub(super) fn classify_credential(value: &str, level: NameSensitivity) -> Option<LeakSeverity> {
     let value = value.trim();
-    // These tests recognize paths, Booleans and the like. Some stop below `Password`: a host name can be a password.
+    // These tests recognize paths, Booleans and the like. Some apply only up to a certain level: for example, a host
+    // name is no token, but someone can choose it as a password.
     let is_harmless =
         || HARMLESS.iter().any(|(test, highest_level)| level <= *highest_level && test(value));
     if level == NameSensitivity::None || value.len() > LONGEST || is_harmless() {
@@ -177,6 +178,7 @@ pub(super) fn is_number(value: &str) -> bool {
 ///
 /// Such a value is a setting, even under a name that suggests a credential. A plain number doesn't count.
 fn is_duration(value: &str) -> bool {
+    /// The empty unit lets a number go without one, as in `1h30`.
     const UNITS: &[&str] = &[
         "ns", "us", "ms", "s", "sec", "secs", "second", "seconds", "m", "min", "mins", "minute",
         "minutes", "h", "hr", "hrs", "hour", "hours", "d", "day", "days", "w", "week", "weeks",

@@ -188,11 +188,11 @@ impl Builder {
     }
 }
 
-/// Returns the byte ranges that a shell expands and [`InterpolatedText::plain`] does not, in order. The
-/// flag is `false` for a closing backtick, which is dropped instead of marked as unknown.
+/// Returns the byte ranges of the backticks in a shell script, and of parameters such as `$name` and `$1`.
+/// A value with these is computed, so `PASSWORD=$1` is no leak. `PASSWORD='$1'` is one, so quotes are tracked.
 ///
-/// In a script, `PASSWORD=$1` is no leak, whereas `PASSWORD='$1'` sets a literal value. So quotes are
-/// tracked.
+/// Each range comes with whether to replace it with the marker of an unknown value. A closing backtick is just dropped,
+/// because the opening one has marked the command.
 fn shell_expansions(script: &str) -> Vec<(Range<usize>, bool)> {
     let bytes = script.as_bytes();
     let mut expansions = Vec::new();
