@@ -227,12 +227,17 @@ impl<'w> DeployArguments<'w> {
             return Some(CommandRefusal::InvalidValue(name));
         }
 
-        // The checks below count the operands, so each must be known: an unknown word can end in `-c`, so that the next
-        // one is its value. They are also skipped after a mistake in the options that could not be proved above.
-        let mut operands = self.names.iter().chain(&self.stray_files);
-        if !self.mistakes.is_empty() || !operands.all(|it| is_known(it)) {
+        // After a doubtful mistake in the options, it is unclear which words are operands.
+        if !self.mistakes.is_empty() {
             return None;
         }
+        // An unknown operand might end in `-c`, which would make the next word its value.
+        let mut operands = self.names.iter().chain(&self.stray_files);
+        if !operands.all(|it| is_known(it)) {
+            return None;
+        }
+
+        // Docker takes exactly one operand, the stack's name.
         match (&self.stray_files[..], &self.names[..]) {
             ([file, ..], _) => Some(CommandRefusal::FileWithoutOption((*file).to_owned())),
             (_, [_, second, ..]) => Some(CommandRefusal::SecondName((*second).to_owned())),

@@ -149,6 +149,7 @@ impl Reader {
     /// the command stands, such as in a pipeline or after `||`.
     fn command(&mut self, mut words: Vec<CommandWord>, at: Position) {
         let unwrapped = without_wrappers(&words);
+        // Assignments precede the program, except in `export MODE=prod`, where they are its arguments.
         let is_export = words.first().is_some_and(|it| it.text == "export");
         let possible_assignments = if is_export { &words[..] } else { &words[..unwrapped.start] };
         self.line
@@ -173,7 +174,8 @@ impl Reader {
             is_substitution: at.is_substitution,
         };
 
-        // An unknown program can start a shell too, as in `wait-for db -- sh -c '…'`.
+        // An unknown program can start a shell too, as in `wait-for db -- sh -c '…'`. That becomes a command of its
+        // own, unless the program takes its arguments as mere text, as `echo` does.
         let shell_start = command.words.iter().position(|it| is_shell(&it.text));
         let shell_start = shell_start.filter(|&start| {
             !command.takes_text()
@@ -223,18 +225,18 @@ impl Reader {
                     let pipeline = Some(self.next_pipeline());
                     self.block(stages, Position { pipeline, ..at });
                 }
+                // The parser also turns `||` into an `If`, which has an empty part:
+                //
+                // - `a || b` is `a`, followed by an arm without a head whose body is `b`.
+                // - `[ … ] || b` is an arm without a body whose head is the test, and `b` is in `otherwise`.
+                //
+                // In both, `b` is a fallback, and what precedes it is no mere condition.
                 ShellCommand::If { arms, otherwise } => {
                     for (head, body) in arms {
-                        // The parser turns `||` into an `If`. In `a || b`, the fallback `b` is the body of an arm with
-                        // an empty head.
                         let is_fallback = at.is_fallback || head.is_empty();
-                        // In `[ … ] || b`, the test is the head of an arm with an empty body. It is then a check like
-                        // the `a` above, and no condition.
                         self.block(head, Position { is_condition: !body.is_empty(), ..at });
                         self.block(body, Position { is_fallback, ..at });
                     }
-                    // The `b` of `[ … ] || b` is in `otherwise`. The empty body tells it from a real `else`, which is
-                    // no fallback.
                     let is_fallback =
                         at.is_fallback || arms.iter().all(|(_, body)| body.is_empty());
                     self.block(otherwise, Position { is_fallback, ..at });

@@ -31,7 +31,7 @@ pub fn parse(text: &str) -> ParsedScript {
 
         // `list` stops early at something that can't start a command, such as a `done` or `)` without its opener.
         // Record the error, skip that word, and go on. `skipped` tells callers where the first such gap is.
-        if parser.at == before || parser.at < text.len() {
+        if parser.at < text.len() {
             skipped.get_or_insert(parser.at);
             parser.refuse(parser.at);
             parser.skip_word();
@@ -247,31 +247,21 @@ impl ShellParser<'_> {
             self.separators();
             let Some(next) = self.pipe() else { break };
 
-            // What the operator becomes depends on whether a test precedes it. `is_test` holds for `[`, `[[` and
-            // `test`, and for an `If`, such as one that this loop has just built. `[ … ] && b` is
-            // `if [ … ]; then b; fi`.
-            if is_and && is_test(&last) {
-                last = ShellCommand::If {
-                    arms: vec![(vec![last], vec![next])],
-                    otherwise: Vec::new(),
-                };
+            // `is_test` holds for `[`, `[[` and `test`, and for an `If`, such as one that this loop has just built.
+            last = if is_test(&last) {
+                // `[ … ] && b` has `b` as its `then`, and `[ … ] || b` has it as its `else`.
+                let (then, otherwise) =
+                    if is_and { (vec![next], Vec::new()) } else { (Vec::new(), vec![next]) };
+                ShellCommand::If { arms: vec![(vec![last], then)], otherwise }
             } else if is_and {
                 // In `a && b`, `a` is assumed to succeed, so `b` simply follows it.
-                commands.push(std::mem::replace(&mut last, next));
-            } else if is_test(&last) {
-                last = ShellCommand::If {
-                    // `[ … ] || b` has `b` as its `else`, after an empty `then`.
-                    arms: vec![(vec![last], Vec::new())],
-                    otherwise: vec![next],
-                };
+                commands.push(last);
+                next
             } else {
                 // In `a || b`, `a` runs, and `b` may or may not. So `b` is a branch with an empty condition.
                 commands.push(last);
-                last = ShellCommand::If {
-                    arms: vec![(Vec::new(), vec![next])],
-                    otherwise: Vec::new(),
-                };
-            }
+                ShellCommand::If { arms: vec![(Vec::new(), vec![next])], otherwise: Vec::new() }
+            };
         }
         commands.push(last);
     }
@@ -362,6 +352,7 @@ impl ShellParser<'_> {
             let continues = matches!(last, "[[" | "&" | "|" | "(")
                 || next.starts_with(['&', '|', ')', ']', '#']);
             let ends_with_line = rest.starts_with('\n') && !continues;
+            // The `]]` is missing if the script, the command or the line ends first.
             if rest.is_empty() || rest.starts_with("; ") || ends_with_line {
                 self.refuse(start);
                 return words;
@@ -484,8 +475,8 @@ impl ShellParser<'_> {
         // suppresses the false syntax errors that would follow.
         self.is_lost |= word.contains(' ')
             && word.split_once("$(").is_some_and(|(_, inner)| inner.contains("case "));
-        // An unclosed quote or bracket runs to the end of the script, and would swallow more text too. That is a syntax
-        // error. A final backslash is not, and only takes the line break.
+        // An unclosed quote or bracket is a syntax error. Such a word runs to the end of the script, and takes in both
+        // characters that are appended here as a test. A final backslash, which is valid, takes only the line break.
         let is_unclosed =
             self.rest().is_empty() && quote::word(&format!("{word}\n ")) > word.len() + 1;
         if is_unclosed {

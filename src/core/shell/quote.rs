@@ -45,18 +45,20 @@ pub fn bracket(text: &str) -> usize {
 /// `depth` counts the enclosing ones, and limits the recursion.
 fn deep_step(text: &str, depth: usize) -> usize {
     let bytes = text.as_bytes();
+    // Double quotes and substitutions can nest. At the limit, their first byte counts as an ordinary character.
     let is_deep = depth >= DEPTH;
     let length = match bytes.first() {
         None => 0,
         Some(b'\\') => 1 + text[1..].chars().next().map_or(0, char::len_utf8),
+        // These end at the next such sign. The length includes both signs, and an unclosed one takes all the text.
         Some(b'\'') => text[1..].find('\'').map_or(text.len(), |it| it + 2),
-        Some(b'"') if !is_deep => double_quoted_length(text, depth + 1),
         Some(b'`') => text[1..].find('`').map_or(text.len(), |it| it + 2),
+        Some(b'"') if !is_deep => double_quoted_length(text, depth + 1),
         Some(b'$') if !is_deep && bytes.get(1) == Some(&b'(') => {
-            2 + until(&text[2..], b'(', b')', depth + 1)
+            "$(".len() + until(&text[2..], b'(', b')', depth + 1)
         }
         Some(b'$') if !is_deep && bytes.get(1) == Some(&b'{') => {
-            2 + until(&text[2..], b'{', b'}', depth + 1)
+            "${".len() + until(&text[2..], b'{', b'}', depth + 1)
         }
         Some(_) => text.chars().next().map_or(1, char::len_utf8),
     };

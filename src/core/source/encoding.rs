@@ -51,7 +51,7 @@ impl FileKind {
         };
 
         // Docker accepts NULs in an `env_file`, and Traefik leaves them to its parser.
-        let rejects_nul = matches!(self, Self::Stack | Self::Own | Self::Other);
+        let rejects_nul = !matches!(self, Self::ServiceEnv | Self::Traefik);
         let first_nul = rejects_nul.then(|| text.find('\0')).flatten();
         // An `Other` file, such as a script, still works with a comment in Windows-1252.
         let is_invalid = had_errors && self != Self::Other;

@@ -183,6 +183,7 @@ impl Node {
                 continue;
             }
 
+            // The node can't take the value if it has one for this key already, or if a `!=` has ruled it out.
             let is_free = node.value(&constraint.key).is_none() && !node.excluded.contains(&pair);
             // Numbered labels such as `db-1` and `db-2` are rivals: they are usually meant for different nodes.
             if is_free && !self.has_rival_label(&constraint.key, constraints) {

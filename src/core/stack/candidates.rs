@@ -67,9 +67,10 @@ pub struct Candidates {
 }
 
 impl Candidates {
-    /// Returns a file of the repository that has a declaration or an image which the stack lacks, if there is other
-    /// evidence that a deploy merges the two. The declaration alone proves nothing, because most stacks of a
-    /// swarm declare the same proxy network.
+    /// Returns another file of the repository that probably completes the stack, which lacks a declaration or an image.
+    ///
+    /// That the file has the missing piece proves nothing, because most stacks of a swarm declare the same proxy
+    /// network. Something else must suggest that a deploy merges the two.
     pub(super) fn supplier(&self, stack: &Stack, disk: &dyn Files) -> Option<&str> {
         let lacking = missing_pieces(stack);
         if lacking.is_empty() {
@@ -77,27 +78,30 @@ impl Candidates {
         }
 
         let outlines = self.all.outlines(disk);
-        let own: Vec<_> = outlines.iter().filter(|it| self.mergeable.contains(&it.path)).collect();
+        let own_files: Vec<_> =
+            outlines.iter().filter(|it| self.mergeable.contains(&it.path)).collect();
         let incomplete: Vec<_> = outlines.iter().filter(|it| !it.undeclared.is_empty()).collect();
         let without_image = lacking.iter().filter(|(section, _)| *section == "services").count();
         let is_merged = |other: &&FileOutline| {
             // A file without services can't be a stack of its own.
-            let has_only_declarations = other.services.is_empty();
+            if other.services.is_empty() {
+                return true;
+            }
             // One image may just be forgotten, but not several.
-            let lacks_several_images = without_image >= MIN_WITHOUT_IMAGE;
+            if without_image >= MIN_WITHOUT_IMAGE {
+                return true;
+            }
             // The file names suggest it, as with `stack.yml` and `stack.prod.yml`.
-            let is_alone = self.all.deployed_alone.contains(&other.path);
-            let has_partner_name =
-                || own.iter().any(|it| it.is_named_as_partner_of(other, is_alone));
+            let is_deployed_alone = self.all.deployed_alone.contains(&other.path);
+            if own_files.iter().any(|it| it.is_named_as_partner_of(other, is_deployed_alone)) {
+                return true;
+            }
             // If many files rely on its declarations, a tool merges them. Its own overrides don't count, because they
             // say nothing about the stacks beside it.
             let fragments = incomplete
                 .iter()
                 .filter(|it| !it.undeclared.is_disjoint(&other.declared) && !it.overrides(other));
-            has_only_declarations
-                || lacks_several_images
-                || has_partner_name()
-                || fragments.count() >= MIN_FRAGMENTS
+            fragments.count() >= MIN_FRAGMENTS
         };
         let mut suppliers = outlines.iter().filter(|it| !it.declared.is_disjoint(&lacking));
         suppliers.find(is_merged).map(|it| it.path.as_str())
@@ -189,8 +193,9 @@ impl FileOutline {
 
     /// Whether the paths of two stack files suggest that a deploy merges them: as a base and its override, such as
     /// `stack.yml` and `stack.prod.yml`, or as two fragments of one stack.
+    ///
+    /// `is_other_alone` says that commands deploy `other` only by itself.
     fn is_named_as_partner_of(&self, other: &Self, is_other_alone: bool) -> bool {
-        const OF_BASE: [&str; 4] = ["base", "common", "core", "shared"];
         const OF_FRAGMENTS: [&str; 4] = ["fragments", "includes", "partials", "parts"];
 
         let [own_folder, other_folder] =
@@ -208,6 +213,7 @@ impl FileOutline {
 
         // These are the words of each file name, without generic ones such as `stack` and `yml`.
         let [own_words, other_words] = [self, other].map(Self::distinctive_words);
+        // A file such as `docker-compose.override.yml` is always meant to be merged.
         if own_words.union(&other_words).any(|it| *it == "override") {
             return true;
         }
@@ -215,28 +221,36 @@ impl FileOutline {
         if OBJECT_SECTIONS.iter().any(|it| other_words.contains(it)) {
             return true;
         }
-
-        let is_base = |words: &BTreeSet<&str>| OF_BASE.iter().any(|it| words.contains(it));
-        // A neighbor that is complete needs no base, unless it changes the services of that base.
-        let may_need_base = !other.undeclared.is_empty()
-            || !other.has_all_images()
-            || !self.services.is_disjoint(&other.services);
-        let has_base_word = is_base(&other_words) || (is_base(&own_words) && may_need_base);
-        // A name such as `core.yml` suggests nothing if a command deploys `other` by itself.
-        if has_base_word && !is_other_alone {
+        // A name such as `core.yml` suggests a base, unless `other` is deployed by itself.
+        if !is_other_alone && self.has_base_name_with(other) {
+            return true;
+        }
+        // This file is `stack.yml`, for example, and supplies an image that `stack.prod.yml` leaves out.
+        if own_words.is_subset(&other_words) && other.overrides(self) {
             return true;
         }
 
-        let extends_other = if own_words == other_words {
+        if own_words == other_words {
             // If `docker-stack.yml` has its own images, it is an alternative to `docker-compose.yml`, not an override.
             self.overrides(other)
         } else {
             // `stack.wiki.yml` extends `stack.yml` only if the two files have a service in common.
             other_words.is_subset(&own_words) && !self.services.is_disjoint(&other.services)
-        };
-        // For example, this file is `stack.yml`, and supplies an image that `stack.prod.yml` leaves out.
-        let is_extended = own_words.is_subset(&other_words) && other.overrides(self);
-        extends_other || is_extended
+        }
+    }
+
+    /// Whether a name such as `base.yml` or `common.yml` suggests that one of two stack files is the base of the other.
+    /// `self` is a file of a stack that lacks something, so it may need a base in any case.
+    fn has_base_name_with(&self, other: &Self) -> bool {
+        const OF_BASE: [&str; 4] = ["base", "common", "core", "shared"];
+
+        let [own_words, other_words] = [self, other].map(Self::distinctive_words);
+        let is_base = |words: &BTreeSet<&str>| OF_BASE.iter().any(|it| words.contains(it));
+        // A neighbor that is complete needs no base, unless it changes the services of that base.
+        let other_may_need_base = !other.undeclared.is_empty()
+            || !other.has_all_images()
+            || !self.services.is_disjoint(&other.services);
+        is_base(&other_words) || (is_base(&own_words) && other_may_need_base)
     }
 
     /// Returns the words of its name that not every stack file could have.
@@ -293,8 +307,8 @@ fn undeclared(stack: &Stack) -> Vec<(&'static str, &str)> {
 
     let mut lacking = Vec::new();
     for service in &stack.services {
-        // A name with an unset variable might be that of any declared object. `declared` has no services, so one that
-        // `needs` lists for its missing image is always lacking.
+        // `needs` lists the objects that the service uses, and the service itself if it has no image. A name with an
+        // unset variable is skipped, because it might be that of any declared object.
         let known = needs(service).filter(|(_, name)| !name.place.is_unset());
         let needed = known.map(|(section, name)| (section, name.value.as_str()));
         lacking.extend(needed.filter(|it| !declared.contains(it)));

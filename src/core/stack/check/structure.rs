@@ -32,13 +32,14 @@ pub fn slip_behind(violation: &Violation, text: &str) -> Option<TypingSlip> {
     });
     let alternatives = shapes(&steps.collect::<Vec<_>>(), NEWEST);
 
-    // This returns the faults that remain after a repair is tried. `environment` can be a mapping or a list, so the
-    // form that fits best counts: preferably one whose type the value has, and then the one with the fewest faults.
-    let schema = |value: &Node| {
+    // `slip_in_value` tries repairs, and asks this for the spans of the faults that each leaves.
+    let remaining_faults = |value: &Node| {
         let faults = alternatives.iter().map(|shape| faults_in(value, shape));
+        // `environment` can be a mapping or a list, so the form that fits best counts. A fault at the whole value
+        // means that it has the wrong type, which is worse than any number of faults inside it.
         faults.min_by_key(|it| (it.contains(&value.span()), it.len())).unwrap_or_default()
     };
-    yaml::slip_in_value(text, violation.span, &schema)
+    yaml::slip_in_value(text, violation.span, &remaining_faults)
 }
 
 /// The [`yaml::Schema`] of a stack file.

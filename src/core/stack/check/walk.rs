@@ -104,17 +104,15 @@ impl<'a> Walk<'a> {
             return own_points(node);
         }
 
-        // Docker reports the first alternative with the highest score. Each of the other
-        // alternatives scores exactly one type error.
-        // A tie therefore goes to the first alternative, which is why the two comparisons differ.
-        let is_first = matching == 0;
-        if is_first
-            && score < MISTAKE
-            && let Some(second) = alternatives.get(1)
-        {
-            self.reword_as_type_error(earlier_violations, second);
-        } else if !is_first && score <= MISTAKE {
-            self.reword_as_type_error(earlier_violations, &alternatives[0]);
+        // Each other alternative has one type error, and so scores `MISTAKE`. Docker reports the first such one instead
+        // if that beats `score`. On a tie, the earlier of the two wins.
+        let reported_instead = if matching == 0 {
+            alternatives.get(1).filter(|_| score < MISTAKE)
+        } else {
+            alternatives.first().filter(|_| score <= MISTAKE)
+        };
+        if let Some(other) = reported_instead {
+            self.reword_as_type_error(earlier_violations, other);
         }
 
         // The failed choice is one mistake. To that comes the score of the alternative that Docker reports: `score`, or
@@ -279,6 +277,7 @@ impl<'a> Walk<'a> {
                 let docker_message = "Must be greater than or equal to 0";
                 self.note(node.place, docker_message, ViolationKind::BelowMinimum)
             }
+            // Any other scalar is valid, except that some clients reject a date without quotes.
             _ => self.date(node, shape),
         }
     }

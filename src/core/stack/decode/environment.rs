@@ -82,10 +82,12 @@ impl StackDecoder<'_> {
         for (at, file) in files.iter().enumerate() {
             for mut variable in self.env_file(file) {
                 variable.env_file = Some(at);
+                // An empty value, as in `TOKEN=`, gives way to that of the shell that runs the deploy.
                 self.take_from_shell(&mut variable);
                 all.push(variable);
             }
         }
+        // `written`, from the stack file, has no duplicates of its own to remove.
         if all.is_empty() {
             return written;
         }
@@ -105,6 +107,7 @@ impl StackDecoder<'_> {
             }
         };
 
+        // The deploy may render the file as a template first. Its lines such as `{% if prod %}` are then no errors.
         let template = self.environment.env_placeholders().0.get(Path::new(&path));
         let lines = match template {
             Some(template) => env_file::parse(&template.without_statements(&bytes)),
@@ -130,8 +133,8 @@ impl StackDecoder<'_> {
         let Some(source) = source else { return Vec::new() };
         let lines = lines.into_iter().filter_map(|it| self.env_line(it, source, file.place.span));
         let mut variables: Vec<_> = lines.collect();
-        // The deploy may decrypt or fill in the file first, as with SOPS, so such values are not the real
-        // ones.
+        // Unless all variables of the deploy are known, it may first decrypt or fill in the file, as with SOPS. Such
+        // values are then not the real ones.
         if self.environment.unknown().variables {
             self.mark_filled_by_tool(&mut variables);
         }
@@ -149,9 +152,10 @@ impl StackDecoder<'_> {
             // If no step is known to fill in the value, it is checked as it is written.
             let filled = template.values.get(&name.value).filter(|it| it.is_filled());
             let (Some(filled), Some(value)) = (filled, value) else { continue };
-            if !filled.conditions.is_empty() {
-                // Any branch of `{% if %}` can set the variable, but only its last value is kept. Join the values
-                // with `|`, so that an edit of an earlier branch also shows as a change.
+            let is_under_if = !filled.conditions.is_empty();
+            if is_under_if {
+                // Several branches of `{% if %}` can set the variable, but later only its last line is kept. Give that
+                // all values, joined with `|`, so that an edit of an earlier branch also shows as a change.
                 let all = alternatives
                     .entry(name.value.clone())
                     .and_modify(|it| it.push('|'))
@@ -159,7 +163,7 @@ impl StackDecoder<'_> {
                 all.push_str(&value.value);
                 value.value.clone_from(all);
             } else if !filled.marks.iter().any(|it| value.value.contains(it)) {
-                // This value has no placeholder, as when another line with the same name has it.
+                // Placeholders are recorded by the variable's name, so they can be in another line that sets it.
                 continue;
             }
 
@@ -172,8 +176,8 @@ impl StackDecoder<'_> {
 
     /// Reports an env file that cannot be read, unless it is expected only where the deploy runs.
     fn unreadable_env_file(&mut self, file: &Text, path: String, error: &io::Error) {
-        // The deploy may create the file, or find it on its own machine. A path with an unset variable is not the real
-        // one, so it can't show that.
+        // The deploy may create the file, or find it on its own machine. That can't be judged for a path such as
+        // `${DIR}/app.env` while its variable is unset.
         if !file.place.is_unset() && self.is_elsewhere(error, &path) {
             self.files_elsewhere.insert(path);
             return;

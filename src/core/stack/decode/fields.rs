@@ -116,7 +116,8 @@ impl StackDecoder<'_> {
         } else if item.value.contains("${")
             && let Some(sign) = written.find('=')
         {
-            // In `${PREFIX}_URL=${HOST}`, the name's variable has a value, and only the unset `${HOST}` remains.
+            // The name comes from a variable that is set, as in `${PREFIX}_URL=${HOST}`. The unset `${HOST}` remains
+            // in the interpolated item, which shows that the unknown part is in the value.
             place.span = span.part(quote_width, sign);
             place.written = SourceMapping::Interpolated { unset: false };
         }

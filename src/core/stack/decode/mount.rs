@@ -54,26 +54,21 @@ impl StackDecoder<'_> {
         let source = short.source.as_ref().map(locate_part);
         let kind = self.short_kind(short.kind.as_str(), source.as_ref(), item.place);
 
-        // `read_only` is unknown if an option is: in `data:/data:${MODE}`, `MODE` may be `ro`. The parser lists that
-        // option as ignored. The flag then keeps the item's place, which marks it as unknown.
+        // In `data:/data:${MODE}`, `MODE` may be `ro`. The parser lists such an option as ignored.
         let may_be_read_only =
             short.ignored_options.iter().any(|it| self.unknown.names.occur_in(&it.text));
-        let flag_place = if may_be_read_only {
-            item.place
-        } else {
-            // In `${DIR}:/data:ro`, the flag is known although the item is not. An empty text has no variable, so
-            // `piece` returns a place that counts as known. The parser gives no range for the flag, so it points at the
-            // whole item: hence the full range, and the item's span, since `piece` can narrow it to exclude quotes.
-            ValueLocation { span: item.place.span, ..self.piece(item.place, "", &(0..spec.len())) }
-        };
+        // The flag shares the item's place. In `${DIR}:/data:ro`, though, it is known although the item is not.
+        let mut flag_place = item.place;
+        if self.is_unknown(item.place) && !may_be_read_only {
+            flag_place.written = SourceMapping::Interpolated { unset: false };
+        }
 
         Some(Mount {
             place: item.place,
             kind: Some(kind),
             source,
             target: Some(locate_part(&short.target)),
-            // `None` means writable. An unknown flag needs a value to carry its place, so `false` stands in. Readers
-            // such as `FieldValue` tell it from a real `false` by that place.
+            // `None` means writable. An unknown flag is `false`, with a place that marks it as unknown.
             read_only: (short.read_only || may_be_read_only)
                 .then(|| Spanned::new(short.read_only, flag_place)),
             bind: short.propagation.as_ref().map(|it| Some(locate_part(it))),

@@ -13,6 +13,9 @@ use crate::stack::placeholder;
 use crate::value::port;
 use crate::yaml::{Node, Value};
 
+/// The stand-in for a port number that only the deploy knows.
+const UNKNOWN_NUMBER: u32 = 1;
+
 impl StackDecoder<'_> {
     /// Decodes a service's `ports`, in long syntax or in short syntax such as `8080:80`.
     pub(super) fn ports(&mut self, of: &FieldsToDecode) -> Vec<Port> {
@@ -50,59 +53,55 @@ impl StackDecoder<'_> {
     /// Decodes a short port with a part that only the deploy knows, such as `${PORT}:80`. The usual parser
     /// would reject that text, but rules can still use the other parts: here, the target 80 and the protocol
     /// TCP.
+    ///
+    /// `place` is the source location of `text`, and marks it as unknown. Only the unknown parts keep that mark.
     fn unknown_port(&self, text: &str, place: ValueLocation) -> Port {
         let placeholders = &self.unknown.names;
-        // A variable by itself can supply all parts.
+        // A variable by itself, as in `${PORTS}`, can supply all parts.
         let is_one_variable = placeholders.is_single_placeholder(text);
-
         let (numbers, protocol) = text.split_once('/').unwrap_or((text, "tcp"));
-        // Read from the right, because the address and the published port are optional. A published port of 0
-        // means that Swarm picks one.
-        let end_of_target = numbers.len();
-        let mut numbers = numbers.rsplit(':');
-        let target = numbers.next().unwrap_or_default();
-        let published = match numbers.next() {
-            Some(published) if !published.is_empty() => published,
-            _ if is_one_variable => text,
-            _ => "0",
-        };
 
-        // A part is marked as unknown by keeping `place`. The stand-ins are the number 1 and `tcp`.
+        // Read from the right, because the address and the published port are optional.
+        let mut parts = numbers.rsplit(':');
+        let target = parts.next().unwrap_or_default();
         let known_place =
             ValueLocation { written: SourceMapping::Interpolated { unset: false }, ..place };
-        let number = |part: &str| match part.parse() {
-            Ok(number) => Spanned::new(number, known_place),
-            Err(_) => Spanned::new(1, place),
+        let published = match parts.next() {
+            Some(published) if !published.is_empty() => {
+                let end = numbers.len() - target.len() - ":".len();
+                self.port_number(text, end - published.len()..end, place)
+            }
+            _ if is_one_variable => Spanned::new(UNKNOWN_NUMBER, place),
+            // A published port of 0 means that Swarm picks one.
+            _ => Spanned::new(0, known_place),
         };
+        let target = self.port_number(text, numbers.len() - target.len()..numbers.len(), place);
+
+        // `tcp` stands in for an unknown protocol.
         let protocol_place =
             if is_one_variable || placeholders.occur_in(protocol) { place } else { known_place };
         let protocol = placeholder::replace(protocol, "tcp").to_ascii_lowercase();
 
-        // A finding at an unknown value is discarded, so a known number gets a place of its own.
-        let located = |part: &str, end: usize| {
-            let mut number = number(part);
-            let range = end.checked_sub(part.len()).map(|start| start..end);
-            if !number.place.is_unset()
-                && let Some(span) = range.and_then(|it| self.written_part(text, it, place))
-            {
-                number.place.span = span;
-            }
-            number
-        };
-        let target_number = located(target, end_of_target);
-        let published_number = match (end_of_target - target.len()).checked_sub(1) {
-            Some(colon) if text[..colon].ends_with(published) => located(published, colon),
-            _ => number(published),
-        };
-
         Port {
             place,
             mode: Some(Spanned::new("ingress".to_owned(), known_place)),
-            target: Some(target_number),
-            published: Some(published_number),
+            target: Some(target),
+            published: Some(published),
             protocol: Some(Spanned::new(protocol, protocol_place)),
             short: true,
         }
+    }
+
+    /// Decodes the number at `range` in a partly unknown short port such as `${PORT}:80`, whose source location is
+    /// `place`. A part that is no number gets a stand-in, and stays marked as unknown.
+    fn port_number(&self, text: &str, range: Range<usize>, place: ValueLocation) -> Spanned<u32> {
+        let Ok(number) = text[range.clone()].parse::<u32>() else {
+            return Spanned::new(UNKNOWN_NUMBER, place);
+        };
+        // A finding at an unknown value is discarded, so a known number gets a place of its own.
+        let span = self.written_part(text, range, place).unwrap_or(place.span);
+        let written = SourceMapping::Interpolated { unset: false };
+        Spanned::new(number, ValueLocation { span, written, ..place })
     }
 
     /// Returns where the `range` of a short port's `text` is written, if all that follows or precedes it is written as

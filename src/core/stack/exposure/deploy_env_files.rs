@@ -16,6 +16,9 @@ use crate::stack::environment::Environment;
 /// The words in the name of a file whose values are only samples.
 const SAMPLES: [&str; 7] = ["dist", "example", "md", "sample", "template", "tmpl", "tpl"];
 
+/// The characters between the parts of a key.
+const SEPARATORS: [char; 3] = ['-', '_', '.'];
+
 /// The size of the largest `.env` that is searched although the deploy might not load it, in bytes.
 const LARGEST_DOTENV: u64 = 1 << 20;
 
@@ -50,8 +53,8 @@ pub(super) fn in_dotenv_files(
     existing.flat_map(|path| search(path, stack, None, sources, disk)).collect()
 }
 
-/// Returns the secrets in an env file that Git tracks: the real keys that are in use, and any value that a service
-/// gets. `environment` has the variables of the deploy, if that loads the file.
+/// Returns the secrets that are exposed by the env file at `path`, such as `.env`, if Git tracks it. Unused values
+/// are left out. `environment` has the variables of the deploy, if that loads the file.
 fn search(
     path: &Path,
     stack: &Stack,
@@ -66,7 +69,7 @@ fn search(
     }
 
     let name = path.to_string_lossy();
-    // An `env_file` has been searched as a whole.
+    // The `env_file` of a service has already been searched.
     if stack.env_files.iter().any(|it| sources.get(*it).name == name) {
         return Vec::new();
     }
@@ -74,6 +77,7 @@ fn search(
     let Ok(Ok(text)) = disk.read(path).map(|it| FileKind::Other.decode(&it)) else {
         return Vec::new();
     };
+    // An earlier search may have found secrets in this file, and given it a source ID.
     let known = stack.exposures.iter().map(|it| it.span);
     let known: BTreeSet<_> = known.filter(|it| sources.get(it.source).name == name).collect();
     let known_source = known.first().map(|it| it.source);
@@ -83,24 +87,29 @@ fn search(
     let script = LazyCell::new(|| script_text(stack, disk).unwrap_or_default());
     let mut found = in_file(known_source.unwrap_or_default(), &text, Section::EnvFile);
     found.retain(|exposure| {
+        if known.contains(&exposure.span) {
+            return false;
+        }
         let variable = variable_at(&text, exposure.span.start());
         let secret = &text[exposure.span.range()];
-        let is_used = || {
-            (of_stack.contains(variable) || first_read(&script, variable).is_some())
-                && !only_names_objects(variable, stack)
-        };
         // An `assumed` variable comes from a `.env` file that the deploy is not known to read.
         let loaded = environment.filter(|it| !it.assumed().contains(variable));
-        // The final value must still contain the secret, because a later file can replace it, and a shell can compute it.
-        // One with a replaced byte is unknown, so it is assumed to.
-        let has_secret = |variables: &Environment| match variables.get(variable) {
-            Some(value) => value.contains(secret),
-            None => has_replaced_bytes(secret),
-        };
-        let is_passed_on = loaded.is_some_and(has_secret) && of_services.contains(variable);
-        let is_reminder = loaded.is_none() && (is_instruction(secret) || is_crossed_out(secret));
-        !known.contains(&exposure.span)
-            && (is_passed_on || (is_real_key(exposure, secret) && !is_reminder && is_used()))
+
+        if let Some(loaded) = loaded {
+            // Even a weak password counts if a service gets it.
+            if still_holds(loaded, variable, secret) && of_services.contains(variable) {
+                return true;
+            }
+        } else if is_instruction(secret) || is_crossed_out(secret) {
+            // Unless the deploy loads it, a value such as `SET_IN_PORTAINER` or `sk-XXXXXXXX` is only a reminder.
+            return false;
+        }
+
+        // Any other value must look real, and the stack or its deploy script must use it. The variable in
+        // `name: ${DB_SECRET}` only names a Docker secret.
+        is_real_key(exposure, secret)
+            && (of_stack.contains(variable) || first_read(&script, variable).is_some())
+            && !only_names_objects(variable, stack)
     });
 
     if found.is_empty() || !disk.is_tracked(path) {
@@ -115,6 +124,16 @@ fn search(
     // Drop the values that only refer to something, such as the name of a Docker secret.
     super::references::remove(&mut found, stack, sources, disk);
     found
+}
+
+/// Whether the final value of a `variable` of the deploy contains the `secret` that an env file gives it. A later file
+/// can replace the value, and a shell can compute it.
+fn still_holds(environment: &Environment, variable: &str, secret: &str) -> bool {
+    match environment.get(variable) {
+        Some(value) => value.contains(secret),
+        // A value with bytes that are not valid text is unknown, so it is assumed to be kept.
+        None => has_replaced_bytes(secret),
+    }
 }
 
 /// Whether a `secret` is neither a placeholder nor a sample, such as `postgres` or `dev-password-1`.
@@ -150,33 +169,38 @@ fn is_instruction(value: &str) -> bool {
 /// Whether a value is a placeholder that repeats one letter in the place of a key, as `sk-XXXXXXXX` and `AKIAXXXXXXXX`
 /// do. Only a provider's short prefix may precede the letters.
 fn is_crossed_out(value: &str) -> bool {
-    const SEPARATORS: [char; 3] = ['-', '_', '.'];
     const FEWEST_CROSSES: usize = 4;
     const SHORTEST_RUN: usize = 8;
+
+    let Some(letter) = value.trim_end_matches(SEPARATORS).chars().next_back() else { return false };
+    let prefix = value.trim_end_matches(|it| it == letter || SEPARATORS.contains(&it));
+    if !letter.is_ascii_alphabetic() || !is_provider_prefix(prefix) {
+        return false;
+    }
+
+    // A real key can end in a few equal letters, as `K7Q2M9-ZP4RT8-AAAA` does, so the run must be long.
+    let run = value[prefix.len()..].matches(letter).count();
+    if run >= SHORTEST_RUN.max(prefix.len()) {
+        return true;
+    }
+    // A few `X`s are enough in `sk-proj-XXXX`, but not after what looks like a key, as in `K7Q2M9-ZP4RT8-XXXX`.
+    let may_be_key = prefix.contains(char::is_uppercase) && prefix.contains(char::is_numeric);
+    matches!(letter, 'x' | 'X') && run >= FEWEST_CROSSES && !may_be_key
+}
+
+/// Whether a text can be the prefix that a provider gives its keys, such as `sk-proj`, rather than a generated part.
+fn is_provider_prefix(prefix: &str) -> bool {
     /// The length of the longest word in a prefix, such as `github` in `github_pat_`.
     const LONGEST_WORD: usize = 6;
     /// The most words in a prefix, as in `sk-ant-api03-`.
     const MOST_WORDS: usize = 3;
 
-    let Some(letter) = value.trim_end_matches(SEPARATORS).chars().next_back() else { return false };
-    let prefix = value.trim_end_matches(|it| it == letter || SEPARATORS.contains(&it));
-
-    // A long word, or one that mixes both cases with digits, is a generated part of a real key.
+    // A long word, or one that mixes both cases with digits, is generated.
     let is_word = |word: &str| {
         let has_both_cases = word.contains(char::is_uppercase) && word.contains(char::is_lowercase);
         word.len() <= LONGEST_WORD && (!has_both_cases || word.chars().all(char::is_alphabetic))
     };
-    let is_provider_prefix =
-        prefix.split(SEPARATORS).count() <= MOST_WORDS && prefix.split(SEPARATORS).all(is_word);
-
-    // A real key can end in a few equal letters, as `K7Q2M9-ZP4RT8-AAAA` does.
-    let run = value[prefix.len()..].matches(letter).count();
-    let is_long_run = run >= SHORTEST_RUN.max(prefix.len());
-    // A few `X`s are enough in `sk-proj-XXXX`, but not after what looks like a key, as in `K7Q2M9-ZP4RT8-XXXX`.
-    let may_be_key = prefix.contains(char::is_uppercase) && prefix.contains(char::is_numeric);
-    let has_crosses = matches!(letter, 'x' | 'X') && run >= FEWEST_CROSSES && !may_be_key;
-
-    letter.is_ascii_alphabetic() && (has_crosses || is_long_run) && is_provider_prefix
+    prefix.split(SEPARATORS).count() <= MOST_WORDS && prefix.split(SEPARATORS).all(is_word)
 }
 
 /// Whether a stack uses a `variable` only for the names of secrets and configs, as in `name: ${DB_SECRET}`.

@@ -104,8 +104,8 @@ pub fn find(stack: &Stack, sources: &mut Sources, disk: &dyn Files) -> Vec<Expos
     let mut found = Vec::new();
     for file in &stack.files {
         let mut of_file = in_stack_file(file, sources, stack);
-        // If the deploy joins the files, an alias can lead to a secret that was found in an earlier file. Two matches
-        // are the same secret if they end at the same place.
+        // If the deploy joins the files, an alias can lead to a secret in an earlier file. Drop it if it was already
+        // found there, that is, if a match ends at the same place.
         of_file.retain(|new| {
             let is_same = |it: &Exposure| end_of(it) == end_of(new);
             new.span.source == file.source || !found.iter().any(is_same)
@@ -160,10 +160,12 @@ fn search_configs(
     let mut sed_scripts = Vec::new();
     for file in files {
         let path = Path::new(file);
+        // Swarm refuses a larger config.
         if !disk.size(path).is_ok_and(|it| it <= LARGEST_CONFIG) {
             continue;
         }
         let text = disk.read(path).ok().map(|it| decode_lossy(&it));
+        // A NUL shows a binary file.
         let Some(text) = text.filter(|it| !it.contains('\0')) else { continue };
         if text.contains("sed ") {
             sed_scripts.push(text.clone());
@@ -187,7 +189,8 @@ pub fn in_document(document: &Document, source: &str) -> Vec<Exposure> {
     in_document_among(document, &|_| source)
 }
 
-/// Like [`in_document`], for a document whose aliases can lead into other files. `text_of` returns the text of each.
+/// Returns the exposed secrets in the values and comments of one stack file. Its aliases can lead into other files, so
+/// `text_of` returns the text of any file.
 fn in_document_among<'a>(
     document: &Document,
     text_of: &'a dyn Fn(SourceId) -> &'a str,
@@ -209,9 +212,13 @@ fn in_document_among<'a>(
         walk.text(None, walk.written(comment.span), Origin::whole(place), Section::Comment);
     }
 
-    // An anchor comes first. Its aliases only add what their keys show to be a secret.
-    let mut known = BTreeSet::new();
-    walk.found.retain(|(it, is_alias)| known.insert(end_of(it)) || !is_alias);
+    // A secret that is found at its anchor is not repeated for each alias. Sometimes only an alias reveals it, as in
+    // `DB_PASSWORD: *word`, and the first such match stays.
+    let mut seen = BTreeSet::new();
+    walk.found.retain(|(exposure, is_alias)| {
+        let is_first = seen.insert(end_of(exposure));
+        is_first || !is_alias
+    });
     walk.found.into_iter().map(|(it, _)| it).collect()
 }
 
@@ -362,37 +369,47 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Searches a `command`, `entrypoint` or healthcheck `test` for secrets. It can be a string or a list.
-    ///
-    /// The items of a list are searched together, because one can give the next its meaning, as in
-    /// `[redis-server, --requirepass, hunter2]`.
-    ///
-    /// `section` says which of them it is. Each leak is added to the results at its location in the file.
+    /// Searches a `command`, `entrypoint` or healthcheck `test` for secrets, and records them. `section` says which of
+    /// these it is. It can be a string or a list.
     fn search_command(&mut self, node: &Node, section: Section) {
+        // Docker splits a `command` string into words itself, whereas a shell reads that of a healthcheck.
         if let (Section::Command, Value::Text(command)) = (section, &node.value) {
             return self.command_line(command, Origin::whole(node.place));
         }
         let Some(items) = node.as_list() else { return self.scalar(None, node, section) };
-        let first_word = items.first().and_then(Node::as_text).unwrap_or_default();
-        // Each item is normally one word. In two mistaken forms, an item with spaces is meant as a whole command line,
-        // and is searched as one: the only item, as in `["mysql -pSECRET"]`, and any item of a healthcheck that doesn't
-        // start with `CMD` or `CMD-SHELL`.
-        let lacks_cmd_prefix = section == Section::Healthcheck && !first_word.starts_with("CMD");
-        // Whether `item` is such a command line.
-        let is_command_line = |item: &Node| {
-            (items.len() == 1 || lacks_cmd_prefix)
-                && item.as_text().is_some_and(|it| it.contains(' '))
-        };
-        items.iter().filter(|it| is_command_line(it)).for_each(|it| self.scalar(None, it, section));
 
-        // Search the other items as the words of one command. Those searched above become empty words, which keeps the
-        // indexes. A `command` can omit the program that its image starts, so that is put in front if it is known: for
-        // the `nats` image, it shows that `--auth` takes a token. `first_item` is then 1, and otherwise 0.
-        let arguments =
-            items.iter().map(|item| if is_command_line(item) { None } else { item.as_text() });
-        let words: Vec<&str> =
-            self.entrypoint.into_iter().chain(arguments.map(Option::unwrap_or_default)).collect();
-        let first_item = words.len() - items.len();
+        // Each item is normally one word. In two mistaken forms, an item with spaces is meant as a whole command line:
+        // the only item, as in `["mysql -pSECRET"]`, and any item of a healthcheck without `CMD` or `CMD-SHELL`.
+        let first_word = items.first().and_then(Node::as_text).unwrap_or_default();
+        let lacks_cmd_prefix = section == Section::Healthcheck && !first_word.starts_with("CMD");
+        let may_have_command_lines = items.len() == 1 || lacks_cmd_prefix;
+
+        let mut arguments = Vec::new();
+        for item in items {
+            let text = item.as_text().unwrap_or_default();
+            if may_have_command_lines && text.contains(' ') {
+                self.scalar(None, item, section);
+                // An empty word keeps the indexes, without a second search of this item.
+                arguments.push("");
+            } else {
+                arguments.push(text);
+            }
+        }
+        self.search_arguments(items, &arguments, section);
+    }
+
+    /// Searches the `arguments` of a command in list form for secrets, and records them. `items` has the YAML node of
+    /// each. They are searched together, because one can give the next its meaning, as in `[--requirepass, hunter2]`.
+    fn search_arguments(&mut self, items: &[Node], arguments: &[&str], section: Section) {
+        // A `command` can omit the program that its image starts, so that is put in front if it is known. For the
+        // `nats` image, it shows that `--auth` takes a token.
+        let mut words: Vec<&str> = Vec::new();
+        if let Some(program) = self.entrypoint {
+            words.push(program);
+        }
+        let first_item = words.len();
+        words.extend_from_slice(arguments);
+
         let mut search = Search::default();
         let mut searched_index = 0;
         for (word_index, leak) in find_in_words(&words) {
