@@ -80,7 +80,7 @@ pub(super) fn search(
 
     let context = &prepared.context;
     let services = asked_services(prepared, diff, scope);
-    // The search needs the swarm and a repository, and is skipped if there is no service to look up.
+    // Without a repository, or a service to look up, no commit is known.
     let asked = context.request.cluster.zip(context.history).filter(|_| !services.is_empty());
     let mut histories =
         asked.map_or_default(|(swarm, history)| history.running_commits(swarm, &services));
@@ -88,7 +88,8 @@ pub(super) fn search(
         diff.changes().filter(|it| is_edited_service(it)).filter_map(|it| it.key.as_deref());
     let reverts = Reverts::new(edited, &histories, diff, &prepared.stack);
 
-    // A value that `docker stack deploy` set is not a manual change, even if this clone lacks that commit.
+    // A running value that no commit has, one of the `uncommitted_fields`, is taken for a manual change. That is wrong
+    // if a recent `docker stack deploy` has set it, from a commit that this clone lacks.
     for (key, revert) in reverts.recent_releases() {
         let history = histories.get_mut(&diff.specs.services[key].name);
         if let Some(fields) = history.and_then(|it| it.uncommitted_fields.as_mut()) {
@@ -125,7 +126,9 @@ fn asked_services<'d>(
             is_plain_release: revert.is_none()
                 && !edits_setting
                 && candidates(change, diff).is_empty(),
+            // The settings that the deploy returns to their values before the service's last update.
             restored: revert.as_ref().map_or_default(Revert::restored),
+            // Other settings that change soon after an update may undo the commit that was deployed then.
             may_revert_commit: recent_update(running, &prepared.stack).is_some() && edits_setting,
         })
     });

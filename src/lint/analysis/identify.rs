@@ -90,8 +90,11 @@ fn values_behind(finding: &Finding, hashes: &BTreeMap<Span, u64>) -> u64 {
     of_object ^ hash_around(finding.span, hashes).filter(|_| is_about_value).unwrap_or(0)
 }
 
-/// Returns a hash that does not depend on the key, for each declaration and each use of a config or secret, and for
-/// each option of a volume.
+/// Returns hashes by which findings about configs, secrets and volumes are recognized after their key is renamed, as
+/// from `site_v1` to `site_v2`. They are listed by the spans at which a finding can point.
+///
+/// A declaration is recognized by its file, a use by its service and its target or file, and an option of a volume by
+/// its name and value. [`step`] adds a text to a hash, which starts at 0.
 fn mounted_file_hashes(stack: &Stack) -> BTreeMap<Span, u64> {
     let mut hashes = BTreeMap::new();
     let mut files = BTreeMap::new();

@@ -203,10 +203,13 @@ impl PreparedDeploy<'_> {
         let plan = if is_brief {
             simulation.brief_plan()
         } else {
+            // Only the updates of this stack's services, and of those that just run, are needed. The latter have no key
+            // in a stack file.
             let own: FxHashSet<_> = in_swarm.member().names().collect();
             simulation.shared_plan(assumptions, |it| it.key.is_none() || own.contains(it.name))
         };
-        // The JSON of `diff` also says what happens to the services that already run.
+        // Narrow the plan to this stack. Its simulated failures keep the services that already run, because the JSON of
+        // `diff` also says what happens to those.
         let running: Vec<_> =
             plan.services.iter().filter(|it| it.key.is_none()).map(|it| it.name).collect();
         let mut plan = in_swarm.rows(plan, simulation, &running);
@@ -354,7 +357,8 @@ impl<'a> Trial<'a, '_> {
         }
 
         stack_assumptions.add_assumptions(findings);
-        // An error that holds for any value of its variables loses the assumption about a default again.
+        // The step above assumes that an error in `${PORT:-80}` is due to the default. Withdraw that assumption if the
+        // error holds for any value of the variable.
         confirm_errors(findings, stack_assumptions, self.sources, &self.prepared.context);
 
         // Without a running swarm, we only assume that the base commit is what is deployed.

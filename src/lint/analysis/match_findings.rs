@@ -172,8 +172,8 @@ pub fn is_of_leaks(rule: &str) -> bool {
 
 /// Returns one entry for each distinct identity of a finding, for matching it with the findings of another commit.
 ///
-/// `home` is a number for its stack or file that is the same in both commits. `can_leave` says whether the finding
-/// counts as fixed or moved if the later commit has no match for it there.
+/// `home` is a number for its stack or file that is the same in both commits. `can_leave` is set if the lack of a later
+/// match in that home proves that the finding is gone from there.
 fn tally_entries(
     home: u64,
     finding: &Finding,

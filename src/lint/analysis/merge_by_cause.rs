@@ -128,6 +128,7 @@ pub fn join_routes(
     routes: &[RouteChange],
     is_cause: impl Fn(&Finding) -> bool,
 ) {
+    // A route that `is_explained` is already named by the finding about its cause.
     let mut losses: Vec<_> =
         routes.iter().filter(|it| it.is_loss() && !it.is_explained).cloned().collect();
     if losses.is_empty() {

@@ -357,23 +357,13 @@ impl DeployStatus {
     }
 }
 
-/// Returns the status that a finding gives a deploy in which its service has this `fate`.
+/// Returns the status that a finding gives a deploy. `fate` says whether the deploy leaves the tasks of the finding's
+/// service alone, may start some, or replaces them.
 ///
-/// The rule is that a deploy answers for the problems that it adds or runs into. A problem that stops the command or
-/// the tasks, as `finding.stops` says, counts even if it is old, with exceptions for a service that the deploy leaves
-/// alone. A problem that stops neither counts if the change adds it, a restart sets it off, or it is a lack of room.
-/// One that counts is a `Risk`, or `Fails` if it is a certain error that breaks something.
-///
-/// `fate` says whether the deploy leaves the service's tasks alone, may start some, or replaces them. For each value of
-/// `stops`, the special cases come first, and the last arm is the default.
+/// A deploy answers for the problems that it adds or runs into. Such a problem is a `Risk`, or `Fails` if it is a
+/// certain error that breaks something.
 fn status_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
-    // Info-level findings do not affect the status, except for two that say that we could not check something. An
-    // *unchecked input* is a changed input whose effect is unknown. `is_doubt` adds data that a moved task might leave
-    // behind. That doubt is ignored if any restart would raise it, because it then says nothing about this edit.
-    let is_of_any_restart = finding.origin == FindingOrigin::Restart;
-    if rules::is_unchecked_input(finding.rule, finding.severity)
-        || (rules::is_doubt(finding.rule, finding.severity) && !is_of_any_restart)
-    {
+    if leaves_effect_unknown(finding) {
         return DeployStatus::Unknown;
     }
     if finding.severity < Severity::Warning {
@@ -405,27 +395,41 @@ fn status_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
         {
             DeployStatus::Works
         }
+        // Otherwise, a problem that stops the command or the tasks counts even if it is old.
         FailureScope::Deploy | FailureScope::Tasks => DeployStatus::of_problem(is_certain_error),
 
         // Nothing is stopped, but a lack of room or a route that goes down is as bad, so these two can fail the deploy.
         FailureScope::Nothing if lacks_capacity || adds_outage => {
             DeployStatus::of_problem(is_certain_error)
         }
-        // Any other problem is at most a risk. It is one if the change adds it.
-        FailureScope::Nothing if finding.is_new() => DeployStatus::Risk,
-        // An old problem is a risk if a restart sets it off. With this origin, the rule has already judged that, and
-        // says that any restart would. In the next arm, the rule does not look at the deploy, as for data in an
-        // anonymous volume, so `fate` has to show that the service restarts.
-        FailureScope::Nothing if finding.origin == FindingOrigin::Restart => DeployStatus::Risk,
-        FailureScope::Nothing
-            if fate == Fate::Restarts
-                && rules::definition(finding.rule).in_change == ChangeRole::EachRestart =>
-        {
+        // Any other problem is at most a risk.
+        FailureScope::Nothing if finding.is_new() || is_set_off_by_restart(finding, fate) => {
             DeployStatus::Risk
         }
         // The problem is old, and the deploy does not set it off.
         FailureScope::Nothing => DeployStatus::Works,
     }
+}
+
+/// Whether an info-level finding says that we could not check what the deploy does.
+fn leaves_effect_unknown(finding: &Finding) -> bool {
+    // A changed input was not understood.
+    if rules::is_unchecked_input(finding.rule, finding.severity) {
+        return true;
+    }
+    // The other doubt is whether a moved task leaves data behind. If any restart would raise it, it says nothing about
+    // this edit.
+    rules::is_doubt(finding.rule, finding.severity) && finding.origin != FindingOrigin::Restart
+}
+
+/// Whether the deploy sets off an old problem by restarting its service, as it loses the data in an anonymous volume.
+fn is_set_off_by_restart(finding: &Finding, fate: Fate) -> bool {
+    // With this origin, the rule itself has seen that the deploy restarts the service.
+    if finding.origin == FindingOrigin::Restart {
+        return true;
+    }
+    // Other rules don't look at the deploy, and only declare that each restart brings their problem.
+    fate == Fate::Restarts && rules::definition(finding.rule).in_change == ChangeRole::EachRestart
 }
 
 impl Finding {

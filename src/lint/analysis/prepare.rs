@@ -299,9 +299,13 @@ fn convert(
         });
     // The stand-in for a value such as `memory: ${MEMORY}` must not decide what the manager accepts or places.
     unknown::withdraw(stack, request.stack_name, &mut specs);
+    // The comparison with what runs needs to know whether `docker stack rm` comes first, and whether a script deploys
+    // the services in steps.
     specs.facts.removes_stack = context.method.removal.is_some();
     specs.facts.is_in_steps = context.method.release != ReleaseMode::AtOnce;
     add_written_names(stack, sources, &mut specs);
+    // An env file that only the deploy has adds nothing to a spec, so its path is kept for the comparison. The export
+    // of a running stack doesn't show which env files it was deployed with.
     if !context.is_export {
         for (key, spec) in &specs.services {
             specs.facts.entry(spec).env_files =
@@ -468,18 +472,20 @@ impl PreparedDeploy<'_> {
         self.verdict.as_ref().filter(|it| it.step < RefusingStep::Networks)
     }
 
-    /// Returns this deploy on the `hashed` form of its swarm, in which hashes replace the values that might be secret.
-    /// Each unknown value that was taken from a running service becomes such a hash too.
+    /// Returns a copy of this deploy for reports, which must not print the secrets of running services. It has the
+    /// `hashed` form of its swarm, in which hashes replace the values that might be secret.
     pub fn on_hashed_swarm<'h>(&'h self, hashed: &'h Cluster) -> PreparedDeploy<'h> {
         let request = Request { cluster: Some(hashed), ..self.context.request };
         let context = DeployContext { request, ..self.context };
 
+        // An unknown value, such as `${TOKEN}`, was filled in from the running service, so it has to be hashed too.
         let mut assumed = self.assumed.clone();
         if let (Some(assumed), Some(revealed), Some(hashed)) =
             (&mut assumed, self.context.running(), context.running())
         {
             hash_assumed_values(assumed, &self.specs, revealed, hashed);
         }
+        // `running_texts` has strings of the swarm in plain text.
         let mut stack = self.stack.clone();
         if let Some(search) = &mut stack.context.secret_search {
             search.running_texts = RunningTexts::default();

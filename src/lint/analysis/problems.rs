@@ -53,8 +53,8 @@ impl RefusedValues {
             let first = refused.first_steps.entry(problem.span).or_insert(refusal.step);
             *first = refusal.step.min(*first);
 
-            // These two kinds also explain a syntax error at another span: in a string around a failed `${…}`, or in a
-            // part of a port or a duration that the schema rejects.
+            // These two kinds also explain a syntax error at another span: in a string around a failed `${…}`, or in
+            // a part of a port or a duration that the schema rejects.
             if matches!(refusal.step, RefusingStep::File(_, FileStep::Interpolate)) {
                 refused.by_interpolation.insert(problem.span);
             }

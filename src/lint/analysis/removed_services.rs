@@ -13,25 +13,29 @@ use swarm_plan_core::value::namespace::Namespace;
 use crate::analysis::prepare::DeployContext;
 use crate::rules::shared::removal::heirs;
 
-/// Returns the names of the services that are gone when Docker starts to create and update those of `specs`.
-/// Those of its running `twin` count as gone, because the deploy probably replaces them.
+/// Returns the names of the services that `docker stack rm` or `--prune` has removed by the time that Docker creates
+/// and updates those of `specs`. Their ports and their room on the nodes are free for the deploy.
+///
+/// `twin` is a running stack that is probably this one under its real name. Its services count as gone too, because the
+/// deploy replaces them.
 pub(super) fn removed_services(
     specs: &Specs,
     twin: Option<&String>,
     context: &DeployContext,
 ) -> BTreeSet<String> {
-    let clearance = ServiceRemoval::of(context);
+    let removal = ServiceRemoval::of(context);
     let Some(cluster) = context.request.cluster else { return BTreeSet::new() };
 
     let of_other_stacks =
         context.method.removed_stacks.iter().chain(twin).flat_map(|it| services_of(it, cluster));
     let mut removed: BTreeSet<_> = of_other_stacks.map(str::to_owned).collect();
-    if clearance != ServiceRemoval::Nothing {
-        removed.extend(clearance.removed(services_of(context.request.stack_name, cluster), specs));
+    if removal != ServiceRemoval::Nothing {
+        removed.extend(removal.removed(services_of(context.request.stack_name, cluster), specs));
     }
 
-    // A release script prunes last, so a service keeps its room unless a new one needs its port or its storage.
-    let prunes_last = clearance == ServiceRemoval::Prune && specs.facts.is_in_steps;
+    // The script of `diff --script` prunes last, so a service keeps its room during the deploy. Only one with *heirs*,
+    // the services that take over its port or its storage, has to go first.
+    let prunes_last = removal == ServiceRemoval::Prune && specs.facts.is_in_steps;
     if prunes_last && let Some(running) = cluster.running.as_ref().filter(|it| it.is_real_swarm()) {
         for (name, service) in running.services_of(context.request.stack_name) {
             if removed.contains(name) && heirs(&service.spec, specs, running).is_empty() {

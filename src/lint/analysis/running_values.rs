@@ -32,26 +32,14 @@ pub(super) fn trace(
         return texts;
     }
 
-    // A variable is *traceless* if the specs don't show where it was: it is empty, it is a secret whose value we have,
-    // or its default was used. Finding its place takes another load of the stack with the variable unknown, so that is
-    // only done if the deploy certainly changes a text.
+    // To see where a variable was that leaves no trace in the specs, load the stack again with that variable unknown.
     let emptied = emptied_secrets::emptied_variables(stack, context);
-    let mut traceless = BTreeSet::new();
-    if texts.has_changed_text() {
-        let is_traceless =
-            |it: &&VariableUse| if it.is_set { is_secret_name(&it.name) } else { it.has_default };
-        let uses = stack.variables.iter().filter(is_traceless);
-        traceless.extend(uses.filter(|it| may_be_shown(it)).map(|it| it.name.clone()));
-    }
-    // An emptied variable also matters if only an entry of `environment` changes, which can lose a secret.
-    if texts.has_changed_text() || texts.has_changed_variable() {
-        traceless.extend(emptied.clone());
-    }
+    let traceless = traceless_variables(stack, &texts, &emptied);
     let today = texts_with_unknown(&traceless, sources, context);
     texts.set_files(today.unwrap_or_else(|| WrittenTexts::new(specs, unknown)), emptied);
 
     // A short number in a running command can be a PIN. Without the whole history, nothing shows whether a secret
-    // variable has supplied it. An exported stack is exempt.
+    // variable has supplied it. An export never has commits to ask, and shows such numbers as it does plain words.
     if texts.has_command()
         && !context.history.is_some_and(RevisionHistory::is_complete)
         && !context.is_export
@@ -62,6 +50,30 @@ pub(super) fn trace(
         history.add_commits(&mut texts, private);
     }
     texts
+}
+
+/// Returns the variables whose places the specs don't show, because their values have been filled in: the `emptied`
+/// ones, which the shell sets to an empty string, the secrets that are set, and those whose default was used.
+///
+/// Finding their places is slow, so they are only returned if the deploy certainly changes one of the running `texts`.
+fn traceless_variables(
+    stack: &Stack,
+    texts: &RunningTexts,
+    emptied: &BTreeSet<String>,
+) -> BTreeSet<String> {
+    let mut traceless = BTreeSet::new();
+    // A *text* is a string outside `environment`, such as a command or a label.
+    if texts.has_changed_text() {
+        let is_traceless =
+            |it: &&VariableUse| if it.is_set { is_secret_name(&it.name) } else { it.has_default };
+        let uses = stack.variables.iter().filter(is_traceless);
+        traceless.extend(uses.filter(|it| may_be_shown(it)).map(|it| it.name.clone()));
+    }
+    // An emptied variable also matters if only an entry of `environment` changes, which can lose a secret.
+    if texts.has_changed_text() || texts.has_changed_variable() {
+        traceless.extend(emptied.iter().cloned());
+    }
+    traceless
 }
 
 /// Returns the ports that the services of a `stack` publish, and their targets, before and after a deploy.

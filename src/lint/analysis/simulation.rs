@@ -151,9 +151,12 @@ impl Simulation {
         let removed = members().flat_map(|it| &it.removed).cloned().collect();
         let jobs = members().flat_map(|it| &it.jobs).cloned().collect();
         let mut cluster = removed_services::without(before, &removed, &jobs).into_owned();
-        // Nodes that are assumed, or shared with other inventories, lack what those of the stacks say.
+        // Facts such as the paths that all nodes share come from the stacks' inventories. `before` can lack them, if
+        // its nodes are only assumed, or if the stacks have different inventories.
         cluster.facts = joint_inventory(&parts);
         let networks = joint_networks(&parts);
+        // Give each constraint such as `node.hostname == ${DB_NODE}` the value with which the tasks fit best, so that a
+        // wrong guess can't cause a shortage.
         let parts = assumed_constraints::with_values(parts, &cluster, |it| {
             shortage(it, &networks, &cluster)
         });

@@ -47,55 +47,16 @@ pub(super) struct StackAssumptions<'a> {
 }
 
 impl<'a> StackAssumptions<'a> {
-    /// Builds three indexes of a stack, in which `add_assumptions` looks up the span of each finding to see what it
-    /// assumes.
-    ///
-    /// `uses` has the variables to which the real deploy might give another value. `faults_of_files` has the problems
-    /// that no further stack file can repair. `typos` has those that a step of the deploy, such as `sed`, is unlikely to
-    /// repair.
+    /// Indexes the uncertain variables of a stack and the problems that its unknown inputs can't repair.
+    /// [`Self::add_assumptions`] looks up the span of each finding there.
     pub(super) fn new(stack: &'a Stack, sources: &'a Sources) -> Self {
-        // A use is uncertain if its string has an unknown value. If the deploy may export variables that we do not see,
-        // which `unknown.variables` says, so is the default in `${PORT:-80}`, and a value from a `.env` that we only
-        // assume is loaded.
-        let is_unset_or_assumed = |it: &VariableUse| !it.is_set || stack.assumed.contains(&it.name);
-        let mut uses: Vec<_> = (stack.variables.iter())
-            .filter(|it| {
-                stack.is_unknown(it.place.span)
-                    || (stack.unknown.variables && is_unset_or_assumed(it))
-                    || step_that_might_fill(stack, &it.name).is_some()
-            })
-            .collect();
-        // No value repairs such an image.
-        let garbled = stack.problems.iter().filter(|it| stack.is_garbled_image(it));
-        let garbled: FxHashSet<_> = garbled.map(|it| it.span).collect();
-        uses.retain(|it| !garbled.contains(&it.place.span));
-        // `uses_at` does a binary search.
-        uses.sort_by_key(|it| it.place.span);
-
-        // `RefusingStep::Image` is the first step after the merge. A key that only Compose understands does not count, because
-        // Compose may be the tool that merges the files.
-        let before_merge = stack.problems.iter().filter(|problem| {
-            problem.refusal.as_ref().is_some_and(|it| it.step < RefusingStep::Image)
-                && !rules::is_compose_only(problem)
-        });
-        let faults = before_merge.chain(lasting_problems::find(stack, sources));
-        let faults_of_files = faults.map(|it| it.span).collect();
-
-        // A step such as `sed` can fill in an invalid value, but is hardly there to correct a misspelled key.
-        let mut typos = FxHashSet::default();
-        if stack.unknown.may_be_repaired() {
-            typos.extend(stack.problems.iter().filter(|it| rules::is_typo(it)).map(|it| it.span));
-            // A network or volume that is missing from the declarations counts as a typo too. The exception is a stack
-            // that a known command deploys through `steps`, which are programs that get the file first and could add
-            // the declaration.
-            if stack.unknown.steps.is_empty() || stack.unknown.is_undeployed {
-                let forgotten =
-                    stack.problems.iter().filter(|it| is_forgotten_declaration(it, stack));
-                typos.extend(forgotten.map(|it| it.span));
-            }
+        Self {
+            stack,
+            sources,
+            uses: uncertain_uses(stack),
+            faults_of_files: faults_of_files(stack, sources),
+            typos: typos(stack),
         }
-
-        Self { stack, sources, uses, faults_of_files, typos }
     }
 
     /// Adds to each finding what it assumes, and removes the fixes that could be wrong.
@@ -217,8 +178,25 @@ impl<'a> StackAssumptions<'a> {
             && self.default_at(problem.span).is_some()
     }
 
-    /// Returns whether an ignore comment may be needed once the unknown inputs are known, or with other values.
+    /// Whether an ignore comment that silences nothing here may be needed by a deploy with other inputs. It is then not
+    /// reported as unused.
     pub(super) fn may_need(&self, directive: &Directive) -> bool {
+        let stack = self.stack;
+        // The stack files that we have not seen can cause any finding.
+        if stack.unknown.partial.is_some() {
+            return true;
+        }
+
+        // A file that only the deploy has isn't reported as missing here, but may be in a stricter check.
+        let names = |rule: &str| directive.names.iter().any(|it| it.id == rule);
+        let may_be_about_file_elsewhere = !stack.files_elsewhere.is_empty()
+            && (names(rules::id::MISSING_FILE) || names(rules::id::ENV_FILE_MISSING));
+        may_be_about_file_elsewhere || self.may_need_with_other_values(directive)
+    }
+
+    /// Whether other values of the variables could cause a finding on the lines of an ignore comment. For example,
+    /// `ignore[image-latest-tag]` on `image: web:${TAG:-1.4}` is needed by a deploy with `TAG=latest`.
+    fn may_need_with_other_values(&self, directive: &Directive) -> bool {
         let stack = self.stack;
         let source = self.sources.get(directive.span.source);
         let covers = |span: &Span| {
@@ -227,52 +205,45 @@ impl<'a> StackAssumptions<'a> {
                 && source.line_of(span.start()) < directive.lines.end
         };
 
-        let names = |rule: &str| directive.names.iter().any(|it| it.id == rule);
+        // Whether the comment is anywhere in the service that uses a variable. A variable in the image only counts for
+        // a comment that covers the image.
         let is_covered = |name: &str| stack.service(name).is_some_and(|it| covers(&it.place.span));
         let is_in_covered_service = |it: &VariableUse| match it.path.as_slice() {
             [section, name, key, ..] => section == "services" && key != "image" && is_covered(name),
             _ => false,
         };
 
-        // Another deploy can give a variable another value, such as `latest` in `web:${TAG:-1.4}`.
         let is_about_image = directive
             .names
             .iter()
             .all(|it| rules::lookup(&it.id).is_some_and(|rule| rule.group == Group::Image));
+        // In a path such as `services.web.image`, the index 2 has the key of the service's setting.
         let may_cause_finding = |it: &VariableUse| match it.path.get(2).map(String::as_str) {
             Some("image") => covers(&it.place.span),
+            // No other variable can cause a finding about the image.
             _ if is_about_image => false,
-            // The number of replicas, for example, decides findings about other keys of the service.
+            // Unlike a label, a setting such as `deploy.replicas` decides findings about other keys of the service.
             Some("deploy") if !it.path.iter().any(|key| key == "labels") => {
                 is_in_covered_service(it)
             }
             _ => covers(&it.place.span),
         };
 
-        let covers_uncertain_value = || {
-            stack.variables.iter().any(may_cause_finding)
-                || stack.unknown_value_spans.iter().any(covers)
+        // Rules stay silent about a value that is unknown here, so it may hide a finding anywhere in its service.
+        let may_hide_finding = || {
+            stack.unknown_value_spans.iter().any(covers)
                 || stack.unknown_uses().any(is_in_covered_service)
         };
-        let may_be_about_file_elsewhere = || {
-            !stack.files_elsewhere.is_empty()
-                && (names(rules::id::MISSING_FILE) || names(rules::id::ENV_FILE_MISSING))
-        };
-
-        stack.unknown.partial.is_some() || covers_uncertain_value() || may_be_about_file_elsewhere()
+        stack.variables.iter().any(may_cause_finding) || may_hide_finding()
     }
 
     /// Returns what a finding of `rule` at `span` assumes about the unknown inputs, or `None` if it holds regardless.
     /// `level` is the severity that the rule reported.
     ///
-    /// A finding in a value such as `${PORT:-80}` assumes that the default applies. Any other finding in a *partial*
-    /// stack, which seems to be merged with further files, assumes that those do not resolve it, as by supplying a
-    /// missing `image`.
-    ///
-    /// Its severity depends on how likely the other files are to resolve it. `WholeStack` lowers it to a warning,
-    /// and `NotInOtherFiles` to info. `WholeStack` with `is_unseen` hides findings about missing settings, and most
-    /// errors.
+    /// A finding in a value such as `${PORT:-80}` assumes that the default applies. Any other finding assumes at most
+    /// that no further stack file resolves it.
     fn about_unknown_inputs(&self, rule: &Rule, span: Span, level: Severity) -> Option<Assumption> {
+        // Docker may refuse a placeholder in an `env_file`, but a step such as `sed` might fill it in first.
         if rule.impact.stops() == FailureScope::Deploy
             && let Some(assumption) = self.about_env_line(span)
         {
@@ -283,23 +254,32 @@ impl<'a> StackAssumptions<'a> {
             return None;
         }
         if let Some(default) = self.default_at(span) {
+            // In the mount `${STORE}:cache`, a step that fills in `STORE` doesn't repair the relative target.
             let is_unrelated = matches!(default, Assumption::NotFilledBy(_))
                 && self.is_about_written_target(rule, span);
             return (!is_unrelated).then_some(default);
         }
+        self.about_other_files(rule, span, level)
+    }
 
-        // The remaining assumptions are about the other files of a partial stack.
+    /// Returns what a finding of `rule` at `span` assumes in a *partial* stack, which seems to be merged with further
+    /// files. These might resolve it, as by supplying a missing `image`. `level` is the reported severity.
+    ///
+    /// The result says how likely that is. `WholeStack` lowers the finding to a warning, and `NotInOtherFiles` to info.
+    /// `WholeStack` with `is_unseen` hides findings about missing settings, and most errors.
+    fn about_other_files(&self, rule: &Rule, span: Span, level: Severity) -> Option<Assumption> {
         let partial = self.stack.unknown.partial.as_ref()?;
+        // Docker refuses such a file whatever the others contain.
         if self.is_fault_of_file(span) {
             return None;
         }
 
-        // `is_unseen` gives the stack the benefit of the doubt: another file may have anything that these lack. That is
-        // fair if the deploy reads a missing file, or could not be followed. `SuppliedBy` is weaker evidence: no
-        // command merges the files, but one of them has something that this one lacks. It only excuses errors, and not
-        // even the error about a network that was probably just left out of `networks`.
-        let is_unseen = (level == Severity::Error && !self.is_forgotten_network(span))
-            || !matches!(partial, PartialStack::SuppliedBy(_));
+        // No command merges the files, but another file has something that this one lacks.
+        let is_evidence_weak = matches!(partial, PartialStack::SuppliedBy(_));
+        // `is_unseen` allows that another file has anything that these lack. Weak evidence only excuses errors, and not
+        // the one about a network that was probably just left out of `networks`.
+        let is_unseen =
+            !is_evidence_weak || (level == Severity::Error && !self.is_forgotten_network(span));
 
         // Two kinds of findings would remain warnings with `WholeStack`, and are too doubtful for that.
         let is_probably_resolved = if rule.reports_absence() {
@@ -374,11 +354,14 @@ impl<'a> StackAssumptions<'a> {
         files.any(|it| it.document.errors.is_empty() && !it.document.guessed.is_empty())
     }
 
+    /// Whether a finding can keep its fix although some inputs of the stack are unknown, such as a variable or a
+    /// further stack file. An unsafe fix gets more leeway, because the user has to ask for it with `--unsafe-fixes`.
     fn is_fix_right(&self, rule: &Rule, finding: &Finding<Stated>) -> bool {
         let Some(fix) = &finding.fix else { return true };
         let unknown = &self.stack.unknown;
 
-        // The unread lines can use an anchor, or belong to a key, that the fix removes or moves.
+        // In a template, unread lines such as `{% include %}` can use an anchor, or belong to a key, that the fix
+        // removes or moves.
         let mut structural_edits = fix
             .edits
             .iter()
@@ -389,21 +372,80 @@ impl<'a> StackAssumptions<'a> {
             return false;
         }
 
-        // Another file may use what this one does not, and all files must have the same version.
-        let is_of_unused = rule.group == Group::References && rule.absence == Absence::Common;
-        if is_of_unused || fix.edits.iter().any(|it| self.has_version(it.span)) {
+        // Removing an unused network or editing `version` is only right if the files are never merged with others.
+        // Another file may use that network, and all files must have the same version.
+        let is_about_unused_object =
+            rule.group == Group::References && rule.absence == Absence::Common;
+        if is_about_unused_object || fix.edits.iter().any(|it| self.has_version(it.span)) {
             return !unknown.shared && unknown.partial.is_none();
         }
+        // Such a rule is about how the file is written, which no variable or other file changes.
         if rules::is_about_written_text(rule) {
             return true;
         }
 
+        // An edit of `${PORT:-80}` may be wrong for the value that the real deploy has.
         let edits_variable = fix.edits.iter().any(|it| {
             self.uses_at(it.span).next().is_some() || self.stack.unknown_values.touches(it.span)
         });
+        // A file that we have not seen may resolve the finding.
         let needs_other_files = unknown.partial.is_some() && !self.is_fault_of_file(finding.span);
         !needs_other_files && (!edits_variable || fix.safety == Safety::Unsafe)
     }
+}
+
+/// Returns the uses of variables to which the real deploy might give another value, sorted by position for a binary
+/// search.
+fn uncertain_uses(stack: &Stack) -> Vec<&VariableUse> {
+    // If the deploy may export variables that we don't see, they can replace the default in `${PORT:-80}`, or a value
+    // from a `.env` that we only assume is loaded.
+    let may_be_exported = |it: &VariableUse| {
+        stack.unknown.variables && (!it.is_set || stack.assumed.contains(&it.name))
+    };
+    // A step of the deploy, such as `sed`, might replace a placeholder in the env file that sets the variable.
+    let may_be_filled = |it: &VariableUse| step_that_might_fill(stack, &it.name).is_some();
+    let mut uses: Vec<_> = (stack.variables.iter())
+        .filter(|it| stack.is_unknown(it.place.span) || may_be_exported(it) || may_be_filled(it))
+        .collect();
+
+    // Docker misreads `web:${TAG:?use build-<number>}` as `web:<number>`, which no value of `TAG` repairs.
+    let garbled = stack.problems.iter().filter(|it| stack.is_garbled_image(it));
+    let garbled: FxHashSet<_> = garbled.map(|it| it.span).collect();
+    uses.retain(|it| !garbled.contains(&it.place.span));
+    uses.sort_by_key(|it| it.place.span);
+    uses
+}
+
+/// Returns the spans of the problems that no further stack file can repair: those for which Docker refuses a file
+/// before it merges it with others, and those that outlast any merge.
+fn faults_of_files(stack: &Stack, sources: &Sources) -> FxHashSet<Span> {
+    // `RefusingStep::Image` is the first step after the merge. A key that only Compose understands does not count,
+    // because Compose may be the tool that merges the files.
+    let before_merge = stack.problems.iter().filter(|problem| {
+        problem.refusal.as_ref().is_some_and(|it| it.step < RefusingStep::Image)
+            && !rules::is_compose_only(problem)
+    });
+    before_merge.chain(lasting_problems::find(stack, sources)).map(|it| it.span).collect()
+}
+
+/// Returns the spans of the problems that remain even if the deploy edits the files first. A step such as `sed` can
+/// fill in an invalid value, but is hardly there to correct a misspelled key.
+fn typos(stack: &Stack) -> FxHashSet<Span> {
+    let mut spans = FxHashSet::default();
+    // Without such a step, every problem remains, so none has to be singled out.
+    if !stack.unknown.may_be_repaired() {
+        return spans;
+    }
+    spans.extend(stack.problems.iter().filter(|it| rules::is_typo(it)).map(|it| it.span));
+
+    // A network or volume that is missing from the declarations counts as a typo too, unless a known command passes the
+    // file through a program, which could add the declaration.
+    let has_known_step = !stack.unknown.steps.is_empty() && !stack.unknown.is_undeployed;
+    if !has_known_step {
+        let forgotten = stack.problems.iter().filter(|it| is_forgotten_declaration(it, stack));
+        spans.extend(forgotten.map(|it| it.span));
+    }
+    spans
 }
 
 /// Returns the step with an unknown target that could fill in the value of a variable.

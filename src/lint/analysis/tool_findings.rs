@@ -55,7 +55,8 @@ fn drop_findings_before_merge(findings: &mut Vec<Finding<Stated>>, stack: &Stack
     });
 }
 
-/// Makes the fixes unsafe that change what Compose does, and drops them if Compose certainly runs the files.
+/// Keeps `--fix` from breaking files that `docker compose` may run too, as by removing a key that only Swarm ignores.
+/// Such a fix is dropped if Compose certainly runs the files, and otherwise needs `--unsafe-fixes`.
 fn protect_compose(findings: &mut [Finding<Stated>], stack: &Stack) {
     let dependencies = dependencies(stack);
     for finding in findings {

@@ -121,9 +121,10 @@ fn sorted_uses(stack: &Stack) -> Vec<VariableRead<'_>> {
     uses
 }
 
-/// Returns the variables whose expressions overlap `span`.
+/// Returns the names of the variables, among the `uses`, that are in the text at which a finding points.
 fn variables_at<'a>(span: Span, uses: &[VariableRead<'a>], sources: &Sources) -> Vec<&'a str> {
-    // A finding about a whole block, such as a service, is not about each value in it.
+    // A finding about a whole block, such as a service, is not about each value in it. So its span must be within the
+    // variable's string, or on one line.
     let is_one_line = || {
         let text = sources.get(span.source).text.get(span.range());
         text.is_some_and(|it| !it.contains('\n'))

@@ -94,9 +94,11 @@ fn check_trees<'a>(
     require_none(objections).map(|()| edited)
 }
 
-/// Checks that the fixes give Docker no reason to refuse the stack.
+/// Checks that the fixes give Docker no new reason to refuse the stack, by comparing the analyses `before` and `after`
+/// them.
 fn check_refusals(before: &Analysis, after: &Analysis, edited: &Edited) -> Result<(), String> {
-    // The fix for a password declares an external secret, and tells the user to create it.
+    // The fix for a password declares an external secret, and tells the user to create it. So it doesn't count
+    // against the fix that the swarm lacks this secret.
     let declares = |analysis: &Analysis, name: &str| {
         analysis.stack.secrets.iter().any(|secret| secret.name.value == name)
     };
@@ -109,7 +111,7 @@ fn check_refusals(before: &Analysis, after: &Analysis, edited: &Edited) -> Resul
             .is_none()
     };
 
-    // A stack that the manager refuses must at least stay loadable.
+    // If the deploy already fails at a later step, the files must at least keep passing `docker stack config`.
     let loads = |it: &Analysis| {
         config_verdict(it.stack.problems.iter().chain(&it.stack.incomplete)).is_none()
     };
@@ -117,6 +119,8 @@ fn check_refusals(before: &Analysis, after: &Analysis, edited: &Edited) -> Resul
         return Err("Docker would reject the stack afterwards".to_owned());
     }
 
+    // Even files that Docker already refuses must not get a further invalid key or type. The repair of a syntax error
+    // is exempt, because it can reveal such faults.
     if !edited.is_repaired && adds_refusal(before, after) {
         return Err("Docker would have a new reason to reject the stack".to_owned());
     }

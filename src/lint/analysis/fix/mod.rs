@@ -201,6 +201,7 @@ pub fn keep_verified_fixes(
     analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
     review: &mut dyn FixReview,
 ) {
+    // This marks the fixes that would change a working deploy as unsafe.
     review.start_round(sources, analysis, analyze);
 
     // Each try analyzes the whole stack again, so large files get fewer tries: as many as it takes to analyze
@@ -238,25 +239,31 @@ pub struct AnalyzedSources {
 }
 
 impl AnalyzedSources {
-    /// Divides the fixes for `files` into batches that can be tried together. A fix that overlaps another is in a later
-    /// batch, so that it is still tried if the other one is rejected.
-    fn batches(&self, files: &[SourceId], most: Safety) -> impl Iterator<Item = Vec<FixCandidate>> {
+    /// Divides the fixes for `files` that are no riskier than `max_safety` into batches that can be tried together. A
+    /// fix that overlaps another is in a later batch, so that it is still tried if the other one is rejected.
+    fn batches(
+        &self,
+        files: &[SourceId],
+        max_safety: Safety,
+    ) -> impl Iterator<Item = Vec<FixCandidate>> {
         let mut taken = BTreeSet::new();
         let selections = std::iter::from_fn(move || {
             let findings = self.analysis.diagnostics.iter().enumerate();
             let remaining = findings.filter(|(index, _)| !taken.contains(index));
-            let selected = select::select_among(remaining, files, most);
+            let selected = select::select_among(remaining, files, max_safety);
             taken.extend(selected.iter().flat_map(|it| it.indexes.iter().copied()));
             (!selected.is_empty()).then_some(selected)
         });
 
         selections.take(MAX_ROUNDS).flat_map(|selected| {
-            // The fixes that must leave the specs as they are come first. A repair may reveal problems, so it must not
-            // be tried together with a fix that might cause one.
+            // The fixes that must leave the specs as they are come first. Within each kind, the *repairs* of what
+            // Docker rejects go before the rest. They may reveal hidden problems, so they must not be tried together
+            // with a fix that might cause one.
             let mut batches: BTreeMap<_, Vec<_>> = BTreeMap::new();
             for fix in selected {
-                let order = (fix.effect != FixEffect::None, !self.is_repair(&fix));
-                batches.entry(order).or_default().push(fix);
+                let may_change_specs = fix.effect != FixEffect::None;
+                let is_optional = !self.is_repair(&fix);
+                batches.entry((may_change_specs, is_optional)).or_default().push(fix);
             }
             batches.into_values()
         })
@@ -291,14 +298,18 @@ impl Fixer<'_> {
         AnalyzedSources { texts, loaded, analysis }
     }
 
-    /// Applies the valid fixes of the first batch that has any. Returns the result, and these fixes.
+    /// Runs one round of `--fix` on `base`. Returns the edited version and the fixes in it, or `None` if no fix passes
+    /// verification. Those that fail it are added to `rejected`.
+    ///
+    /// The round ends with the first batch that has a valid fix, because its edits move the text to which the other
+    /// fixes refer.
     fn run_round(
         &mut self,
         base: &AnalyzedSources,
-        most: Safety,
+        max_safety: Safety,
         rejected: &mut Vec<SkippedFix>,
     ) -> Option<(AnalyzedSources, Vec<FixCandidate>)> {
-        for batch in base.batches(self.files, most) {
+        for batch in base.batches(self.files, max_safety) {
             let mut round = Round { base, accepted: Vec::new(), next: None };
             self.accept_valid(&mut round, batch, rejected);
             if let Some(next) = round.next {

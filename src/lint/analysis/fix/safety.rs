@@ -140,7 +140,8 @@ struct Comparison<'a> {
 }
 
 impl Comparison<'_> {
-    /// Returns the rule and the span of each finding whose fix leaves the deploy as it is.
+    /// Returns the rule and the span of each finding whose fix leaves what Docker deploys as it is. Once the trials are
+    /// used up, the remaining findings are left out, so that their fixes count as unsafe.
     fn harmless(&mut self, mut untried: Vec<Finding>) -> BTreeSet<(&'static str, Span)> {
         let mut harmless = BTreeSet::new();
         // Fixes that overlap can't be applied together, so there can be several batches.

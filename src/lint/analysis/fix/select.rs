@@ -96,7 +96,10 @@ pub(super) fn select(
     select_among(diagnostics.iter().enumerate(), files, max_safety)
 }
 
-/// Like [`select`], for some `findings` with their indexes.
+/// Returns fixes of the `findings` that can be applied together, because their edits do not overlap. A fix qualifies if
+/// it has edits, all of them in `files`, and is no riskier than `max_safety`.
+///
+/// Unlike [`select`], this takes any part of an analysis' findings, each with its index.
 pub(super) fn select_among<'a>(
     findings: impl Iterator<Item = (usize, &'a Finding)>,
     files: &[SourceId],
@@ -136,35 +139,38 @@ pub(super) fn select_among<'a>(
     without_overlaps(candidates_by_edits.into_values())
 }
 
-/// Keeps each candidate that overlaps none of those kept before it.
+/// Keeps each fix whose edits overlap none of those kept before it, so that all can be applied at once.
+///
+/// Two insertions at one place count as overlapping, except in two cases: they add different keys to one mapping, or
+/// they are lines from the fixes of one rule, which [`sorted_edits`] merges.
 fn without_overlaps(candidates: impl Iterator<Item = FixCandidate>) -> Vec<FixCandidate> {
     let mut claimed = ClaimedRanges::default();
     // The mapping and its new keys for each place at which entries are inserted.
-    let mut inserted: BTreeMap<Span, (Span, BTreeSet<String>)> = BTreeMap::new();
-
+    let mut new_keys: BTreeMap<Span, (Span, BTreeSet<String>)> = BTreeMap::new();
     // The places at which the fixes of a rule insert lines.
-    let mut merging: BTreeSet<(Span, &str)> = BTreeSet::new();
+    let mut merge_places: BTreeSet<(Span, &str)> = BTreeSet::new();
 
     let fits = |fix: &FixCandidate| {
-        let Some((at, mapping, key)) = fix.new_entry() else {
-            let is_merged =
-                |it: &&Edit| fix.can_merge(it) && merging.contains(&(it.span, fix.rule()));
-            let own: Vec<Edit> = fix.edits.iter().filter(|it| !is_merged(it)).cloned().collect();
-            let is_free = claimed.claim(&own);
+        if let Some((at, mapping, key)) = fix.new_entry() {
+            // Nested mappings can end at the same place, and adding a key twice would make a duplicate.
+            if let Some((claiming_mapping, keys)) = new_keys.get_mut(&at) {
+                return *claiming_mapping == mapping && keys.insert(key.to_owned());
+            }
+            let is_free = claimed.claim(&fix.edits);
             if is_free {
-                merging.extend(
-                    own.iter().filter(|it| fix.can_merge(it)).map(|it| (it.span, fix.rule())),
-                );
+                new_keys.insert(at, (mapping, [key.to_owned()].into()));
             }
             return is_free;
-        };
-        if let Some((other, keys)) = inserted.get_mut(&at) {
-            return *other == mapping && keys.insert(key.to_owned());
         }
 
-        let is_free = claimed.claim(&fix.edits);
+        // Lines that are merged into those of an earlier fix share its claim.
+        let is_merged =
+            |it: &&Edit| fix.can_merge(it) && merge_places.contains(&(it.span, fix.rule()));
+        let own: Vec<Edit> = fix.edits.iter().filter(|it| !is_merged(it)).cloned().collect();
+        let is_free = claimed.claim(&own);
         if is_free {
-            inserted.insert(at, (mapping, [key.to_owned()].into()));
+            merge_places
+                .extend(own.iter().filter(|it| fix.can_merge(it)).map(|it| (it.span, fix.rule())));
         }
         is_free
     };

@@ -184,14 +184,17 @@ impl<'a> Mistake<'a> {
         Self { file, correction, affected }
     }
 
-    /// Replaces the findings that follow from this mistake of indentation with one error that describes it. The error
-    /// that ranks best as a *symptom* of the mistake is reworded, and the others are removed.
+    /// Replaces the findings that follow from this mistake of indentation with one error that describes it.
+    ///
+    /// Errors such as an unknown key are only *symptoms* of the mistake. One of them is reworded, and the other
+    /// findings are removed.
     fn report(&self, findings: &mut Vec<Finding>) {
         let symptoms: Vec<_> = (findings.iter().enumerate())
             // An `unlisted` finding is only counted, so it cannot carry the message.
             .filter(|(_, it)| it.unlisted.is_none() && self.causes(it))
             .filter_map(|(at, it)| Some((symptom_rank(it)?, it.span, at)))
             .collect();
+        // Take the most telling symptom, which has the lowest rank, and among equals the first in the file.
         let Some(&(_, _, at)) = symptoms.iter().min() else { return };
         findings[at].set_cause(FindingCause::Indentation);
         // A single error whose own fix is at least as good as ours keeps its wording.

@@ -178,7 +178,8 @@ impl CompiledPolicy {
         Ok(findings.into_values().map(|(finding, _)| finding).collect())
     }
 
-    /// The finding for the first violation at a place, without its notes.
+    /// Builds the finding for a `place` at which a `service` breaks this policy of the team. The caller adds a note for
+    /// each violation there, of which `error` is the first.
     fn violation(
         &self,
         service: &str,
@@ -188,6 +189,7 @@ impl CompiledPolicy {
         let PolicyDeclaration { id, schema, message, level, .. } = &self.declaration;
         let message = message.clone().unwrap_or_else(|| default_message(service, error));
 
+        // A policy with `level = "off"` has no severity, but still runs if `[rules]` or an option turns it on.
         let mut finding = Finding::new(id, level.unwrap_or(Severity::Error), place.span, message);
         finding.service = Some(service.to_owned());
         finding.help(format!("change the service so that it satisfies `{schema}`"));
@@ -320,6 +322,7 @@ fn describe(error: &ValidationError) -> String {
     }
 }
 
+/// Converts YAML to the JSON that a JSON Schema can validate. JSON has no timestamps, so they become strings.
 fn to_json(node: &Node) -> Json {
     match &node.value {
         Value::Null => Json::Null,

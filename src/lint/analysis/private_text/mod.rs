@@ -149,11 +149,13 @@ fn add_repository_text(
     set_variables.retain(|it| environment.contains_key(*it));
     // Finding the committed values reads env files, which is only worth it if the deploy sets a variable.
     let origins = context.variable_origins.filter(|_| !set_variables.is_empty());
+    // A value from an env file that Git ignores never counts as committed.
     let ignored: BTreeSet<String> = inputs.ignored.iter().map(|it| it.name.clone()).collect();
     let committed = origins
         .map_or_default(|it| it.public_variables(private.origin()))
         .with_unknown_values(&ignored);
 
+    // A value that differs from the committed one comes from elsewhere, such as the shell, and is masked.
     let mut uncommitted = set_variables;
     uncommitted.retain(|it| environment.get(*it) != committed.get(*it));
     for variable in located(&uncommitted, stack, context) {
@@ -161,6 +163,8 @@ fn add_repository_text(
         private.add_variable(variable);
     }
 
+    // Next to a real swarm, all text is private until it is shown to be public, including that of an `env_file`.
+    // Without one, only the shell's values are.
     if private.origin() == TextOrigin::SwarmAndFiles {
         add_env_files(private, stack, sources, context);
     }

@@ -97,7 +97,7 @@ impl<'a> NameSuppliers<'a> {
     /// value although it comes from an env file that Git ignores.
     ///
     /// They may if the value is the variable's own, its name does not sound secret, and the running services already
-    /// have the variable or its value there.
+    /// have the variable or its value there. The pieces of such a value go to `allowed`, and the others to `refused`.
     fn of(
         inputs: &'a PrivateInputs,
         stack: &Stack,
@@ -115,9 +115,10 @@ impl<'a> NameSuppliers<'a> {
             let own_value =
                 context.variable_origins.and_then(|it| it.ignored_values().get(&variable.name));
             let is_own = own_value.is_some_and(|it| it.trim() == ignored.value.trim());
-            // The value must already run in such a name, or the last deploy must have had the variable there. Otherwise
-            // a pull request could have any private value printed, by making it a tag.
+            // A pull request must not get any private value printed by making it a tag. So the value must already run
+            // in such a name, or the last deploy must have had the variable there.
             let is_established = || {
+                // A value that looks generated may be a key, so for it, running already is not enough.
                 let is_readable = !pieces::of(&ignored.value).any(looks_generated);
                 (is_readable && runs_already(&ignored.value, variable.kind, &services, running))
                     || context.history.is_some_and(|it| it.has_deployed(&variable, &services))

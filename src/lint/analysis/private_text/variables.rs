@@ -208,7 +208,8 @@ pub(super) fn used_variables(stack: &Stack) -> BTreeSet<&str> {
     stack.variables.iter().map(|it| it.name.as_str()).chain(bare).collect()
 }
 
-/// Returns the variables with these `names`, each with its value and the places that use it.
+/// Returns the variables with these `names`, each with its value and the places that use it. A report needs the places
+/// to tell which findings may quote the value.
 pub(super) fn located(
     names: &BTreeSet<&str>,
     stack: &Stack,
@@ -224,13 +225,14 @@ pub(super) fn located(
     for used in stack.variables.iter().filter(|it| names.contains(it.name.as_str())) {
         let own = places.entry(&used.name).or_default();
         own.push(used.place.span);
-        // A changed field such as `command` is located at its key.
+        // The report of a changed field points at its key, such as `command`, and not at the string in it.
         if let [section, service, key, ..] = &used.path[..]
             && section == "services"
         {
             own.extend(services.get(service.as_str()).and_then(|it| it.key(key)).map(|it| it.span));
         }
     }
+    // `environment: [TOKEN]` also uses a variable, although it has no `${…}`.
     let entries = stack.services.iter().flat_map(|it| &it.environment);
     for entry in entries.filter(|it| it.from_shell && names.contains(it.name.value.as_str())) {
         places.entry(&entry.name.value).or_default().push(entry.place.span);

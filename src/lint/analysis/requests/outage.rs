@@ -88,25 +88,29 @@ fn lives(update: &Update, unready: u64, closing: u64) -> Vec<Life> {
     let told_to_stop = first_times(Happens::Stops);
     let exited = first_times(Happens::Stopped);
 
-    let runs =
-        update.tracks.iter().flat_map(|track| track.runs.iter().map(|it| (track.place, *it)));
     // Each event is moved 1 ms later, so that the time 0 stands for the state before the update.
-    let life = |(place, (start, _, is_new)): (_, (u64, u64, bool))| {
-        if !is_new {
-            let end = exited.get(&place).map_or(NEVER, |it| it.saturating_sub(closing) + 1);
-            return Life {
-                listed: 0..told_to_stop.get(&place).map_or(end, |it| it + 1),
-                answers: 0..end,
-            };
+    let mut tasks = Vec::new();
+    for track in &update.tracks {
+        for &(start, _, is_new) in &track.runs {
+            if is_new {
+                // With `stop-first`, `start` is when the task is ready, so it is listed `unready` earlier. With
+                // `start-first`, it is when the old task is told to stop, which happens once the new one is listed.
+                let listed =
+                    1 + if update.start_first { start } else { start.saturating_sub(unready) };
+                tasks.push(Life {
+                    listed: listed..NEVER,
+                    answers: listed.saturating_add(unready)..NEVER,
+                });
+            } else {
+                // Swarm withdraws an old task when it tells it to stop, but the task answers until it closes.
+                let closed =
+                    exited.get(&track.place).map_or(NEVER, |it| it.saturating_sub(closing) + 1);
+                let withdrawn = told_to_stop.get(&track.place).map_or(closed, |it| it + 1);
+                tasks.push(Life { listed: 0..withdrawn, answers: 0..closed });
+            }
         }
-
-        // The timeline counts a task as running from `start`, when it is ready, so it is listed `unready` earlier. With
-        // `start-first`, the timeline stops the old task at `start`. That happens as soon as the new one is listed, so
-        // the new one is listed at `start` and answers later.
-        let listed = 1 + if update.start_first { start } else { start.saturating_sub(unready) };
-        Life { listed: listed..NEVER, answers: listed.saturating_add(unready)..NEVER }
-    };
-    runs.map(life).collect()
+    }
+    tasks
 }
 
 /// Returns the worst outage behind a proxy that polls for the list of tasks once in each `period`.

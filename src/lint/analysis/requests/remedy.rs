@@ -37,10 +37,12 @@ impl InboundRoutes {
     /// Returns the edits that keep the `services` from losing requests during an update, each with the services that
     /// need it.
     ///
-    /// A *gap* is a time without any task, and *lag* is the time for which Traefik keeps using a stopped task. Two
-    /// kinds of services get edits: those with lag, and those without a gap whose new tasks get requests too early for
-    /// lack of a health check. For a service with lag, the edits also close its gap where that is safe. Otherwise
-    /// `is_partial` says that an outage remains. It says nothing about services that get no edits.
+    /// Requests fail for three reasons, each with its own edit:
+    ///
+    /// - *Lag*: Traefik keeps using a task that has stopped. The edit changes the routing.
+    /// - A new task gets requests before it is ready. The edit adds a health check.
+    /// - A *gap*: for a time, no task runs at all. The edit sets `start-first`, but only for a service that also has
+    ///   lag. If that would be unsafe, `is_partial` says that an outage remains.
     pub fn remedy<'a>(
         &self,
         services: impl IntoIterator<Item = &'a ServiceSpec>,

@@ -88,8 +88,8 @@ impl SwarmModel {
         of_base.unwrap_or_else(|| Self::new(entries, Arc::clone(&self.before), Vec::new()))
     }
 
-    /// Returns the models that deploy today's stacks to the swarm as their earlier versions left it. They are built
-    /// once, and all stacks of a change share them.
+    /// Returns the simulation models for a change, in which today's stack files are deployed over those from before it.
+    /// They are built once, and all stacks of the swarm share them.
     fn transition(&self) -> &Transition {
         self.past.transition.get_or_init(|| {
             // It is unknown where the earlier tasks really run, so place them with room for those that the change adds.
@@ -268,10 +268,11 @@ impl EarlierSwarm {
         }
     }
 
-    /// Fills the inventory `nodes` with the simulated services and tasks of the stack that has the `earlier` specs, and
-    /// with those that the inventory lists itself.
+    /// Returns the inventory `nodes` with the tasks that one stack, which had the `earlier` specs, ran before a change.
+    /// Stack files don't say where their tasks run, so these come from the simulated swarm in `self`.
     ///
-    /// Those of the other stacks are left out, because only the simulation needs them.
+    /// The services that the inventory itself lists stay. Those of the other stacks are left out, because only the
+    /// simulation needs them.
     pub fn part(&self, earlier: &Specs, mut nodes: Cluster) -> Cluster {
         let names: FxHashSet<&str> = (earlier.services.values().map(|it| &*it.name))
             .chain(nodes.services.iter().flatten().map(|it| &*it.name.value))

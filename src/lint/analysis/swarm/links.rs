@@ -89,10 +89,12 @@ fn is_upstream(call: &ServiceCall, spec: &ServiceSpec) -> bool {
     }
 }
 
-/// Returns the links between the services of a `plan`.
+/// Collects which services of a `plan` call which hosts, and which proxies forward to them. These *links* decide what
+/// else stops working if a service is down.
 ///
-/// The `deployed` stacks supply its specs. The files of the `running` ones may have been edited since their deploy, so
-/// they supply only the configs, which the swarm does not show.
+/// The `deployed` stacks are those that the plan deploys, so all their files count. The `running` ones are already in
+/// the swarm, and their files may have been edited since. Those supply only the configs, which the swarm does not show,
+/// and no hosts from variables or commands (`in_settings`).
 pub(in crate::analysis) fn of_swarm<'a>(
     plan: &Plan,
     deployed: impl Iterator<Item = &'a Arc<StackLinks>> + Clone,

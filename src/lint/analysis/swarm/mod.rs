@@ -68,16 +68,12 @@ impl SwarmMember {
     ///
     /// Services that Docker refuses or that have unparsable lines are left out, because their specs are unreliable. One
     /// that only lacks a secret or config stays, since that does not affect where its tasks fit.
-    ///
-    /// A comparison with an earlier state also shows what would run if the manager did not stop the deploy. So there, a
-    /// service that only the manager refuses stays too, provided that it reserves nothing, and thus cannot use up the
-    /// CPUs or memory that other services need.
     pub fn of(prepared: &PreparedDeploy, sources: &Sources) -> Self {
         let PreparedDeploy { stack, context, .. } = prepared;
         let unparsed = UnparsedLines::new(stack, sources);
 
         // Leaving a service out causes no false error: what does not fit without it does not fit with it. `incomplete`
-        // has the problems that unset variables cause. `refuses_service` makes the exception for comparisons.
+        // has the problems that unset variables cause.
         let problems = stack.problems.iter().chain(&stack.incomplete);
         let refused = problems.filter(|it| refuses_service(it, prepared));
         // This also counts a service that only lacks a secret or config, although that stays in the simulation. An
@@ -110,11 +106,13 @@ impl SwarmMember {
             min_available: policy.min_available.clone(),
             specs,
         };
+        // Tell the plan whether the deploy starts each job, or its tasks stay as they are in the swarm.
         for spec in member.specs.services.values().filter(|it| it.mode.is_job()) {
             let run =
                 if member.jobs.contains(&spec.name) { JobRun::OfDeploy } else { JobRun::Current };
             member.specs.facts.entry(spec).job_run = Some(run);
         }
+        // The output of `docker node ls` has no labels or platforms to test constraints against.
         if member.inventory.reported.is_node_table {
             member.omit_untestable_placement();
         }
@@ -149,12 +147,13 @@ impl SwarmMember {
     }
 }
 
-/// Whether the simulation takes a problem as the refusal of its service.
+/// Whether the simulation takes a problem as Docker's refusal of the service that it is in.
 fn refuses_service(problem: &StackProblem, prepared: &PreparedDeploy) -> bool {
     let Some(refusal) = &problem.refusal else { return false };
     let Some(service) = &problem.service else { return false };
 
-    // A comparison also shows what would run if the manager did not stop the deploy.
+    // A comparison with an earlier state also shows what would run if the manager did not stop the deploy. That is only
+    // safe for a service that reserves nothing, and so cannot use up the CPUs or memory that others need.
     let is_shown = prepared.context.running().is_some()
         && refusal.step == RefusingStep::Manager
         && prepared.specs.services.get(service).is_some_and(|it| !plan::reserves(it));
@@ -245,7 +244,7 @@ impl SwarmModel {
         focus: Option<BTreeSet<usize>>,
         running_links: Vec<Arc<StackLinks>>,
     ) -> Arc<Self> {
-        // `may_be_undeployed` means that another stack is more likely to be deployed, so it needs a second stack.
+        // `may_be_undeployed` means that another stack is more likely to be deployed, and a lone stack has no other.
         if let [only] = &mut entries[..] {
             only.may_be_undeployed = false;
         }
@@ -314,7 +313,10 @@ impl SwarmModel {
         self.certain.get_or_init(certain).as_ref().unwrap_or_else(|| self.whole())
     }
 
-    /// Returns the plan for the `shown` stacks.
+    /// Simulates all stacks of the swarm, and returns the part of the plan about those with the indexes `shown`.
+    ///
+    /// Some stacks may never be deployed, as when no script names them. If something fails, the swarm is simulated
+    /// again without those, so that the result can say whether the failure depends on them.
     pub fn plan<'a>(
         &'a self,
         shown: &[usize],
@@ -324,11 +326,12 @@ impl SwarmModel {
         let PlanQuestion { has_selected, what_if, assumptions, asks_for_room, judges_each_failure } =
             question;
         let names = shown.iter().flat_map(|at| self.entries[*at].member.names()).collect();
-        let rows = |simulation: &'a Simulation| {
+        let shown_part = |simulation: &'a Simulation| {
             let mut plan = simulation.plan_with(what_if, assumptions, watch);
             let after_loss =
                 if asks_for_room { simulation.after_loss(&plan, &names) } else { None };
             let mut failures = simulation.failure_model(&plan).clone();
+            // In a report about only some stacks, a node failure lists just their services and those that they need.
             if has_selected || shown.len() < self.entries.len() {
                 failures.select(&mut plan, &names);
             }
@@ -342,19 +345,22 @@ impl SwarmModel {
             }
         };
 
-        let whole = rows(self.whole());
+        let whole = shown_part(self.whole());
         let has_doubtful_stack = self.entries.iter().any(|it| it.may_be_undeployed);
+        // A node failure that the stacks don't survive only matters if the report has a verdict on it.
         let has_bad_failure =
             judges_each_failure && whole.plan.failures.iter().any(|it| !it.is_survived());
         if !has_doubtful_stack || (whole.plan.succeeds() && !has_bad_failure) {
             return whole;
         }
 
-        let certain = rows(self.certain()).plan;
-        let works = certain.succeeds();
-        let survived = certain.failures.into_iter().filter(|it| works && it.is_survived());
+        // A failed deploy or a node failure is in doubt if it does no harm without the doubtful stacks.
+        let certain = shown_part(self.certain()).plan;
+        let works_without_them = certain.succeeds();
+        let survived =
+            certain.failures.into_iter().filter(|it| works_without_them && it.is_survived());
         ShownPlan {
-            is_certain: whole.plan.succeeds() || !works,
+            is_certain: whole.plan.succeeds() || !works_without_them,
             doubtful_losses: survived.map(|it| it.lost).collect(),
             ..whole
         }

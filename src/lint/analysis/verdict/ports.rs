@@ -50,10 +50,12 @@ impl PortsOutcome {
         } else if facts.has_risks {
             Self::AtRisk
         } else if needs_no_port {
+            // A service might still listen on a port that the files don't show.
             if facts.has_gaps { Self::NoKnownPort } else { Self::NoPort }
         } else if matrix.cluster.nodes.iter().any(|it| it.firewall.is_some()) {
             Self::Allowed
         } else {
+            // The inventory describes no firewall, so nothing shows that the ports are open.
             Self::Unconfirmed
         }
     }

@@ -10,7 +10,7 @@ use crate::rules::framework::rule::FailureScope;
 ///
 /// [`FailureScope`] says what would fail if a finding holds. The effect also takes its certainty into account: an
 /// invalid port `Rejects` the deploy, but is only a `Risk` if it is the default in `${PORT:-99999}` and the deploy may
-/// set `PORT`. The `ProblemEffect` of a fix is unrelated.
+/// set `PORT`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ProblemEffect {
     None,
@@ -48,8 +48,8 @@ pub enum Blame {
 /// All that a verdict needs to know about a problem.
 ///
 /// For example, a commit attaches a service to an undeclared network. The severity is `Error`, which `--fail-on`
-/// looks at. The effect is [`ProblemEffect::Rejects`], because Docker refuses the deploy. The blame is [`Blame::Change`],
-/// because the base did not have the mistake.
+/// looks at. The effect is [`ProblemEffect::Rejects`], because Docker refuses the deploy. The blame is
+/// [`Blame::Change`], because the base did not have the mistake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ProblemAssessment {
     severity: Severity,

@@ -111,14 +111,17 @@ pub(super) fn addresses(text: &str, expect: ExpectedValue) -> Vec<AddressRanges>
 /// Splits a text at whitespace, except inside a command that yields a part of a URL. In
 /// `postgres://app:$(cat /run/secrets/db)@db`, the first half alone would make `app` the host.
 fn words(text: &str) -> impl Iterator<Item = &str> {
+    // `depth` counts the open parentheses of a `$(…)`.
     let (mut is_url, mut depth, mut is_in_backticks) = (false, 0_u32, false);
     let mut previous = ' ';
     let ends_word = move |sign: char| {
         match (previous, sign) {
             (':', '/') => is_url = true,
+            // Outside a URL, the words of a command stay apart, so that an address among them is found.
             ('$', '(') if is_url => depth += 1,
             (_, '(') if depth > 0 => depth += 1,
             (_, ')') => depth = depth.saturating_sub(1),
+            // Only a backtick after a colon, where the password goes, starts a command. The next one ends it.
             (':', '`') if is_url => is_in_backticks = true,
             (_, '`') => is_in_backticks = false,
             _ => {}
@@ -236,29 +239,22 @@ impl Scanner<'_> {
         // such a word can be something else, like `tcp` in `app:word@tcp(db:3306)`.
         let expects_hosts = expect != ExpectedValue::Anything && !has_key_value_pairs && !has_user;
 
-        for item in hosts.split(SEPARATORS).filter(|it| !it.is_empty()) {
-            let ListItem { key, host, port, has_prefix, is_bare } = ListItem::parse(item);
+        for text in hosts.split(SEPARATORS).filter(|it| !it.is_empty()) {
+            let item = ListItem::parse(text);
+            let ListItem { host, port, is_bare, .. } = item;
             let port_number = port.and_then(|it| it.parse().ok());
-
-            // Without a port number, the context must say that a word is a host. `has_prefix` means that it follows an
-            // `@`. A value such as `true` or `off` (`SWITCHES`) is no host, even if the setting's name suggests one.
-            let has_host_key = HOST_KEYS.iter().any(|it| it.eq_ignore_ascii_case(key));
-            let is_expected = expects_hosts && !has_prefix;
-            let context_implies_host = has_host_key || host.starts_with(TASKS) || is_expected;
-            let may_be_host =
-                context_implies_host && !SWITCHES.iter().any(|it| it.eq_ignore_ascii_case(host));
 
             // `db:5432` is a guess if the setting can hold anything. `db` or `db:${PORT}` is a guess unless the setting
             // holds a host. With other text after the colon, as in `nginx:latest`, the item is no address.
             let is_guess = if port_number.is_some() {
                 expect == ExpectedValue::Anything
-            } else if may_be_host && port.is_none_or(is_placeholder) {
+            } else if item.may_be_host(expects_hosts) && port.is_none_or(is_placeholder) {
                 expect != ExpectedValue::Host
             } else {
                 continue;
             };
 
-            // Even an empty scheme must be a slice of the text.
+            // `add` computes ranges from the slices, so even an empty scheme must be a slice of the text.
             let no_scheme = &host[..0];
             // An address that is cut out of more text, such as `host=db` or `db/shop`, is only a guess.
             let is_plain = is_bare && !has_user;
@@ -288,6 +284,20 @@ impl<'a> ListItem<'a> {
         let port = parts.next();
         let is_bare = authority.len() == item.len() && parts.next().is_none();
         Self { key, host, port, has_prefix: address != value, is_bare }
+    }
+
+    /// Whether something other than a port number says that this item names a host: a key as in `host=db`, the prefix
+    /// in `tasks.db`, or the setting, if it `expects_hosts`.
+    fn may_be_host(&self, expects_hosts: bool) -> bool {
+        // A value such as `true` or `off` is no host, even if the setting's name suggests one.
+        if SWITCHES.iter().any(|it| it.eq_ignore_ascii_case(self.host)) {
+            return false;
+        }
+
+        let has_host_key = HOST_KEYS.iter().any(|it| it.eq_ignore_ascii_case(self.key));
+        // The setting alone doesn't make a host of the word after an `@`, as in `ann@example.com`.
+        let is_expected = expects_hosts && !self.has_prefix;
+        has_host_key || self.host.starts_with(TASKS) || is_expected
     }
 }
 
