@@ -23,7 +23,8 @@ pub(super) fn wanted(
     asked_for(live.live, &live.engine, global)
 }
 
-/// The running swarm, if `live` is true.
+/// Reads the running swarm if the user has passed `--live`. Otherwise, refuses the options that choose a swarm,
+/// because they would have no effect.
 pub(super) fn asked_for(
     live: bool,
     engine: &EngineArgs,
@@ -31,6 +32,7 @@ pub(super) fn asked_for(
 ) -> Result<Option<Arc<LiveSwarm>>, Error> {
     if live {
         let mut snapshot = snapshot(engine, global)?;
+        // Findings quote the errors of tasks, which can contain a secret.
         if !stream::shows_secrets() {
             snapshot.mask_task_errors(None);
         }
@@ -45,7 +47,8 @@ pub(super) fn asked_for(
     Ok(None)
 }
 
-/// Reads a snapshot from the manager, and warns about each list that it forbids.
+/// Reads the state of the swarm from a manager. If access to a list such as `/secrets` is denied, the snapshot lacks
+/// that list, and a warning says so.
 pub(super) fn snapshot(args: &EngineArgs, global: &GlobalArgs) -> Result<Snapshot, Error> {
     let target = args.target()?;
     let found = engine::read(&target)?;

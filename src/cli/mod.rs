@@ -93,8 +93,11 @@ pub fn main() -> ExitCode {
     std::panic::catch_unwind(work).unwrap_or(ExitCode::from(BUG))
 }
 
+/// Runs the parsed command line, and returns the exit code: 0 for success, 1 for findings, and 2 if the command cannot
+/// run.
 fn run(arguments: Arguments) -> ExitCode {
     let mut terminal = output_protection::start(&arguments);
+    // The commands that reports suggest must repeat options such as `--settings`.
     arguments.invocation().remember();
     log::start();
     let _phase = Phase::start("the command");
@@ -104,6 +107,7 @@ fn run(arguments: Arguments) -> ExitCode {
     match done {
         Ok(Outcome::Clean) => ExitCode::SUCCESS,
         Ok(Outcome::Findings) => ExitCode::from(1),
+        // The command has already printed this error.
         Err(Error::Told) => ExitCode::from(FAILED),
         Err(error) => {
             terminal::complain(&error.to_string());

@@ -99,9 +99,13 @@ fn inventories(
         )));
     }
 
-    // If no inventory is in use, look for a file that was skipped, and say why it was.
-    match projects.search_nodes(folder)? {
-        _ if !all.is_empty() => Ok(all),
+    let nearest = projects.search_nodes(folder)?;
+    if !all.is_empty() {
+        return Ok(all);
+    }
+
+    // No inventory is in use. If a file was skipped although it is named like one, say why.
+    match nearest {
         // `init` has written this file with guessed nodes. Other commands skip it, but it can still be checked.
         Some(Err(SkippedInventory::Assumed(path))) => {
             terminal::complain(&format!(

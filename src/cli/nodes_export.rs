@@ -87,10 +87,12 @@ fn update(
     let text = deploy::read_text(&path)?;
 
     let snapshot = live::snapshot(&args.engine, global)?;
-    // The real labels are needed to recognize those that the file has in plain text.
+    // Secrets in node labels are hashed, but a label that the file already has in plain text stays as it is. It takes
+    // the real values to recognize those.
     let unmasked = live::cluster(&snapshot)?;
     let snapshot = if args.written.show_secrets { snapshot } else { snapshot.without_secrets() };
-    // If Git tracks the file, a node that the swarm lacks is only removed if it is committed.
+    // If Git tracks the file, a node that is neither in the swarm nor in the committed text is kept. It has probably
+    // not joined yet, and nothing could restore its entry.
     let committed = history::committed_text(&path);
     let updated =
         inventory_update::update(&text, live::cluster(&snapshot)?, &unmasked, committed.as_deref())

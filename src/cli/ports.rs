@@ -80,6 +80,7 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let mut projects = OpenProjects::new(global)?;
     let deploys = choose::all(&args.words, &args.stack, &mut projects)?;
+    // Even without a stack, the nodes need ports. So finding none is only an error if the user has named one.
     if deploys.is_empty() && args.stack.name.is_some() {
         return Err(choose::none(&args.stack));
     }
@@ -277,9 +278,9 @@ fn judge_published_ports(
         exposed.extend(exposed_ports(it));
     })?;
 
-    // Of the findings that fail a deploy, `ports` reports two kinds. A missing object only counts here if a stack was
-    // accepted in spite of one (`missing_objects`). Otherwise its stack is in `rejections`, with its own error.
     let is_conflict = |rule: &str| rule == rules::id::PORT_HELD_BY_ANOTHER_SERVICE;
+    // A stack that was rejected for a missing object has its error in `rejections`. `missing_objects` is only filled
+    // for one that was accepted in spite of it, and so still needs an error.
     let is_missing = |rule: &'static str| {
         !planned.missing_objects.is_empty() && rules::id::MISSING_EXTERNAL_OBJECTS.contains(&rule)
     };
@@ -411,10 +412,13 @@ fn published_on_nodes(
         )));
     }
 
-    // If `-c` names files that are not a stack of the repository, its stacks are not taken to share their nodes.
-    if swarms.iter().flat_map(SwarmDeploys::chosen).any(|it| it.options.is_unrelated_to_repository)
-        && !args.live.live
-    {
+    // If `-c` names files that are not a stack of the repository, `swarms` lacks the repository's stacks, so the rules
+    // may cut them off. With `--live`, the swarm itself supplies the ports of the other stacks.
+    let lacks_other_stacks = swarms
+        .iter()
+        .flat_map(SwarmDeploys::chosen)
+        .any(|it| it.options.is_unrelated_to_repository);
+    if lacks_other_stacks && !args.live.live {
         terminal::complain(
             "the rules cover only these files; without `-c`, they cover all stacks of the swarm",
         );

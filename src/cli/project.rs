@@ -154,7 +154,8 @@ impl<'a> OpenProjects<'a> {
         Ok(projects)
     }
 
-    /// Reads the named files in parallel, and caches the listings of their directories.
+    /// Speeds up a `check` of many files: reads the `paths` and lists their directories in parallel, and caches both
+    /// for the search for stacks. A path that cannot be read is skipped, and its error comes when the file is needed.
     pub(super) fn read_ahead(&mut self, paths: &[PathBuf]) {
         let texts = &self.texts;
         let parts = in_parallel(paths.chunks(BATCH_SIZE).collect(), |paths| {
@@ -202,17 +203,20 @@ impl<'a> OpenProjects<'a> {
         Ok(self.by_root.entry(root.into()).or_default())
     }
 
-    /// Searches the tree at `root` for stacks: all of them, or those of the directory `asked`, relative to it.
+    /// Searches the tree at `root` for stacks: all of them, or those of the directory `asked`, relative to it. Records
+    /// the paths that cannot be read in `self.unreadable`.
     fn search(
         &mut self,
         root: &Path,
         asked: Option<&Path>,
         reach: SearchDepth,
     ) -> Result<Project, Error> {
+        // Outside a repository, the subdirectories could span a whole disk, so they are searched only on request.
         let is_shallow = reach != SearchDepth::Whole && !is_repository(root, &self.disk);
         let (files, unreadable) =
             if is_shallow { self.disk.beside(root) } else { self.texts.checkout.files(root) };
 
+        // Show these paths relative to the current directory, and only once, even if the tree is searched again.
         let here = || format!("{}/", self.current_dir.display());
         let shown = |it: String| it.strip_prefix(&here()).map(str::to_owned).unwrap_or(it);
         let unreadable: Vec<_> = unreadable.into_iter().map(shown).collect();
@@ -223,6 +227,7 @@ impl<'a> OpenProjects<'a> {
         let tree = Tree { asked, ..Tree::new(root.to_owned(), files, &*self.texts) };
         let settings = self.settings.for_folder(root, &self.disk).map_err(unreadable_settings)?;
         match &self.work_tree_declarations {
+            // The tree is that of a Git commit. What the work tree's settings say about the stacks applies to it too.
             Some(work_tree) => Project::open_commit(&tree, settings, work_tree),
             None => Project::open_with(&tree, settings),
         }
@@ -322,8 +327,8 @@ impl<'a> OpenProjects<'a> {
         }
 
         let project = self.by_root.entry(root.into()).or_default();
-        // Stacks that differ only in their targets or variables are equal, and the project tells them apart by their
-        // address. So pass its own stack instead of a copy.
+        // The project looks up its facts about a stack by pointer, because two deploys of the same files can compare as
+        // equal although their swarms or variables differ. So pass its own value instead of a copy.
         let stack = index.map_or(stack, |it| &project.stacks[it]);
         let deploy = StackDeploy::found(project, stack, configuration.as_deref());
         let deploy = deploy.map_paths(deploy::relativize_path);
@@ -462,7 +467,8 @@ impl<'a> OpenProjects<'a> {
         if self.is_muted { Ok(()) } else { report_mistakes(sources, mistakes, self.global) }
     }
 
-    /// Fails with a message if the entry of a stack, whose name is on this `line`, lists a file that does not exist.
+    /// Prints an error and fails if the `[[stacks]]` entry that defines a `stack` lists a file that does not exist. The
+    /// name of that entry is on this `line` of the `settings`.
     fn check_listed_files(
         &self,
         settings: &SettingsFile,
@@ -470,9 +476,11 @@ impl<'a> OpenProjects<'a> {
         root: &Path,
         stack: &StackDefinition,
     ) -> Result<(), Error> {
+        // An entry such as `name = "*"` defines one stack for each matching file, so its name is not that of the stack.
         let entries = SettingsEntry::all(settings).filter(|it| {
             (Some(it.name()) == stack.name.as_deref() || it.is_pattern()) && it.line() == line
         });
+        // A pattern that matches no file stays among the files of the stack, which is how it is recognized.
         let is_in_stack = |path: &Path| stack.files.iter().any(|it| root.join(it) == path);
         let mut mistakes = Vec::new();
         for entry in entries {

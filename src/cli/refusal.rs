@@ -154,6 +154,7 @@ fn inventory_block(problem: &Problem, sources: &Sources) -> FindingBlock {
     let severity = severity_of_mistake(problem, sources);
     let mut block = FindingBlock::new(severity, problem.message().to_string());
     block.locations.push(FindingLocation::of(sources, problem.span));
+    // With an invisible character, such as a no-break space, the line looks right, so the usual help would mislead.
     if let Some(cause) = invisible {
         block
             .notes

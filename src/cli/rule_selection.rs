@@ -41,7 +41,8 @@ impl RuleOptions {
         self.apply_with(deploys, &policies)
     }
 
-    /// Like [`Self::apply`], with the ids of all policies that the options may name.
+    /// Applies `--select`, `--ignore` and `--preset` to each deploy. `policies` are the IDs of the team's own rules,
+    /// which the options can name too. Fails if a name is unknown.
     pub(super) fn apply_with(
         &self,
         deploys: &mut [StackDeploy],
@@ -50,14 +51,16 @@ impl RuleOptions {
         let mut selected = None;
         if !self.select.is_empty() {
             let mut ids = resolve_ids(&self.select, policies, |_| true)?;
+            // Invalid YAML is always reported, because no other rule can check such a file.
             ids.insert(ALWAYS_SELECTED);
             selected = Some(ids);
         }
-        // Errors from Docker itself cannot be disabled, and each attempt would print a warning.
+        // Errors from Docker itself cannot be disabled, and each attempt would print a warning, so a group omits them.
         let can_be_disabled = |id: &str| !rules::is_refusal(id, Severity::Error);
         let ignored = resolve_ids(&self.ignore, policies, can_be_disabled)?;
 
-        // On the wrong swarm, no result can be trusted, so ignoring a whole group doesn't hide that.
+        // This rule warns if the user selects one environment, but is connected to the swarm of another. No result can
+        // be trusted then, so it must be ignored by its own ID, and not just through its group.
         let wrong_swarm = rules::id::DEPLOY_DESTINATION_CHANGED;
         let mut ignored_on_wrong_swarm = ignored.clone();
         ignored_on_wrong_swarm

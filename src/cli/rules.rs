@@ -57,19 +57,19 @@ impl<'a> Row<'a> {
     }
 }
 
-/// Prints the page of a rule or policy, or lists the rules: all, or those that match a word.
+/// Runs `swarm-plan rules [WORD]`. Prints the page of the rule or *policy* (a team's own rule) with that ID, or else
+/// lists the rules that match the word, or all without one.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
     terminal: &mut Terminal,
 ) -> Result<Outcome, Error> {
-    // The argument is tried in this order: as the id of a rule, including one that an earlier release had (`is_gone`),
-    // as the id of a policy in the settings, as the name of a group when browsing, and as a search term.
     let query = args.id.as_deref();
     let exact = query.and_then(rules::lookup);
-    let is_gone = query.is_some_and(rules::is_gone);
-    let is_rule_id = exact.is_some() || is_gone;
-    if !is_rule_id
+    let is_removed_rule = query.is_some_and(rules::is_gone);
+    // A built-in ID takes precedence over that of a policy.
+    let is_built_in = exact.is_some() || is_removed_rule;
+    if !is_built_in
         && let Some(id) = query
         && describe_policy(id, args.format, global, terminal)?
     {
@@ -85,8 +85,9 @@ pub(super) fn run(
         (_, Some(rule)) => vec![rule],
         (None, _) => rules::BUILT_IN.iter().collect(),
         // A rule of an earlier release is no error: JSON gets an empty list, and the text says what became of it.
-        _ if is_gone => Vec::new(),
+        _ if is_removed_rule => Vec::new(),
         (Some(query), _) => {
+            // The overview in a terminal names the groups, so there a word such as `network` opens its group.
             let group = rule_groups::members(query).filter(|_| is_browsing);
             let matches = group.unwrap_or_else(|| search(query));
             if matches.is_empty() {
@@ -103,7 +104,7 @@ pub(super) fn run(
             json(&chosen.iter().copied().map(Row::of).collect::<Vec<_>>(), out)?;
         }
         (ListFormat::Human, Some(rule)) => page(rule, width, out)?,
-        (ListFormat::Human, None) if is_gone => {
+        (ListFormat::Human, None) if is_removed_rule => {
             let id = escape_control_chars(query.unwrap_or_default());
             writeln!(out, "`{id}` was a rule in an earlier release, and has no effect any more")?;
         }
@@ -208,6 +209,8 @@ fn severities(rule: &Rule) -> String {
     }
 }
 
+/// Prints one line for each rule, under the heading of its group, for `swarm-plan rules`. A legend comes first if any
+/// rule is marked as needing a preset.
 fn list(entries: &[&Rule], width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     let mut rules = entries.to_vec();
     rules.sort_by_key(|it| (it.group, it.id));
@@ -251,6 +254,7 @@ fn list_item(rule: &Rule, width: usize) -> String {
     }
 }
 
+/// Prints the documentation of a rule for `swarm-plan rules ID`, as text for a terminal of this `width`.
 fn page(rule: &Rule, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     terminal::bold(out, rule.id)?;
     write!(out, "\n{} · {}", severities(rule), rule.group.word())?;
@@ -259,7 +263,7 @@ fn page(rule: &Rule, width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     }
     writeln!(out)?;
 
-    // The parts between fences are alternately prose and examples.
+    // The page is Markdown. After splitting it at the code fences, the odd parts are examples, and the rest is prose.
     for (index, part) in rule.readable_page().split("\n```").enumerate() {
         if index % 2 == 1 {
             example(part, out)?;

@@ -78,6 +78,7 @@ pub(super) fn names() -> impl Iterator<Item = &'static str> {
     SCHEMAS.iter().map(|(name, ..)| *name)
 }
 
+/// Runs `swarm-plan schema [NAME]`: prints the JSON Schema with that name, or lists all schemas if there is no name.
 pub(super) fn run(args: &Arguments, terminal: &mut Terminal) -> Result<Outcome, Error> {
     let out = terminal.out();
     let Some(wanted) = &args.name else {

@@ -23,6 +23,8 @@ pub(super) struct Arguments {
     pub force: bool,
 }
 
+/// Runs `snapshot`: writes the state of a running swarm as JSON, to `--output` or standard output. Unless
+/// `--show-secrets` is given, secrets are replaced with salted hashes, so that a later `diff` can still compare them.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
@@ -42,10 +44,11 @@ pub(super) fn run(
         snapshot.for_saving(&salt, &stream::secrets_of_process())
     };
 
-    // Stars would later count as a change, so the text is not masked again.
+    // Unlike other output, the text is not masked with `***`, which `diff` would take for a changed value.
     let text = serde_json::to_string_pretty(&snapshot).map_err(std::io::Error::from)? + "\n";
     match &args.written.output {
         Some(path) => write::output(path, &text)?,
+        // Escape any text that a CI runner would take for a workflow command.
         None => terminal.out().write_all(stream::defused_json(&text).as_bytes())?,
     }
     Ok(Outcome::Clean)

@@ -45,7 +45,8 @@ struct Printed<'a> {
     configs: BTreeMap<&'a str, &'a ConfigSpec>,
 }
 
-/// Prints the specs of one stack, or Docker's error if the client refuses it.
+/// Runs `specs`: prints as JSON what `docker stack deploy` would send to the manager for one stack, or Docker's error
+/// if the client refuses the stack.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
@@ -69,6 +70,7 @@ pub(super) fn run(
         return Ok(Outcome::Findings);
     }
 
+    // Without `-c`, the stack was found in the repository, and its deploy script may set variables that are unset here.
     if args.stack.files.is_empty() && !global.quiet {
         name_missing_values(&of_deploy, &inputs, &stack);
     }

@@ -136,16 +136,18 @@ pub(super) fn nodes(
     }
 
     let mut nodes_only = StackDeploy::of_nodes(path.clone(), live);
+    // If the running swarm replaces an inventory, that file still supplies what Docker does not know, such as zones.
     nodes_only.swarm.replaced_inventory =
         deploys.all.iter().find_map(|(it, _)| it.swarm.replaced_inventory.clone());
     let mut inputs = nodes_only.read_from(&deploys.workspace)?;
-    // `check_inventory` prints the mistakes, which `Told` says.
+    // `check_inventory` prints the mistakes itself, so the error needs no message.
     if !refusal::check_inventory(&inputs) {
         return Err(Error::Told);
     }
     let cluster = inputs.cluster.take().map(Arc::unwrap_or_clone).ok_or(Error::Told)?;
     // A mistake in the inventory can drop a value without making the file unusable.
     let is_fully_understood = !is_half_read(&inputs, deploys);
+    // The inventory is read once for all stacks, but each needs its facts, such as `shared-paths`.
     for (deploy, _) in &mut deploys.all {
         deploy.swarm.adopt_facts(&inputs.deploy.swarm.inventory);
     }

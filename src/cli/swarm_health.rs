@@ -37,6 +37,8 @@ pub(super) fn troubles(
         found
             .extend(shortfall.map(|it| (name.clone(), missing(swarm, service, &it, shared_paths))));
 
+        // Swarm may stop trying to place a task that was pending when its service was deployed again. A forced update
+        // replaces that task.
         if service.tasks.iter().flat_map(|it| &it.all).any(RunningTask::may_be_forgotten) {
             let restart = SuggestedCommand::restart_service(swarm, name);
             found.push((
@@ -91,13 +93,15 @@ pub(super) fn missing(
     )
 }
 
-/// Describes an update after which tasks may run another version than the spec of their service.
+/// Describes an update or a rollback of a `service` that is still running or paused, so that its tasks may differ from
+/// its spec. Returns `None` if there is none.
 fn unfinished_update(service: &RunningService) -> Option<String> {
     let state = match service.update {
         UpdateState::Updating => "its update has not finished",
         UpdateState::Paused => "its update is paused",
         UpdateState::RollbackStarted => "its rollback has not finished",
         UpdateState::RollbackPaused => "its rollback is paused",
+        // Another deploy clears the state of an update that hangs, and then only the outdated tasks show it.
         _ if service.is_half_updated() => "its update has not finished",
         _ => return None,
     };
@@ -106,6 +110,7 @@ fn unfinished_update(service: &RunningService) -> Option<String> {
     let old = service.outdated_tasks().filter(|it| it.is_up()).count();
     let versions =
         (old > 0).then(|| format!(", with {} of another version", format_count(old, "task")));
+    // The error of a task that should run, such as `no suitable node`, says what holds up the update.
     let waiting = tasks().find(|it| it.is_wanted() && it.error() != TaskError::None);
     let reason = waiting.map(|it| format!(": {}", masked_task_error(&it.error().to_string())));
     Some(format!("{state}{}{}", versions.unwrap_or_default(), reason.unwrap_or_default()))

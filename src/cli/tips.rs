@@ -212,6 +212,7 @@ pub(super) fn for_add(words: &[String]) -> Option<String> {
 /// Returns the tip for a value that an option of `command` does not take. A missing value is empty.
 pub(super) fn for_value(command: &str, option: &str, value: &str) -> Option<String> {
     let tip = match (command, option, value) {
+        // As in `diff --new=main`. Here, `--new` is a switch.
         ("diff", "--new", _) => {
             format!(
                 "pass the revision as an argument: `swarm-plan diff {} --new`",

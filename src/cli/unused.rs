@@ -208,7 +208,8 @@ fn declared_objects(global: &GlobalArgs) -> Result<RepositoryObjects, Error> {
         }
     }
 
-    // Git finds the YAML files by a pattern, which keeps its command line short.
+    // The search of the Git branches covers all YAML files through a pattern, so only the other stack files need to be
+    // named. That keeps Git's command line short.
     let files = stacks.iter().flat_map(|it| &it.files);
     let stack_files = files.filter(|it| !is_yaml(it.as_ref())).cloned().collect();
     Ok(RepositoryObjects { root, declared, stacks: stacks.len(), stack_files })

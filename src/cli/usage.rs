@@ -160,6 +160,7 @@ fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command
     let chosen = innermost_command(words, command);
 
     let position = |word: &str| words.iter().position(|it| it == word);
+    // `help` is an exception, because the word after it is a top-level command.
     let follows_command =
         subcommand_name.is_some_and(|it| it != "help" && position(it) < position(&mistyped));
     if is_command && follows_command {
@@ -182,14 +183,11 @@ fn with_tips(mut error: clap::Error, words: &[OsString], command: &clap::Command
     let tip = if is_command {
         tips::for_command(&mistyped)
     } else if let Some(word) = long_option_with_one_hyphen(words, &mistyped, chosen) {
+        // clap reads `-fix` as several short options, and names only one of them. Show the whole word instead.
         error.insert(ContextKind::InvalidArg, ContextValue::String(word.to_owned()));
         Some(format!("write `-{word}`, with two hyphens"))
     } else {
-        let command = subcommand_name.unwrap_or_default();
-        let own = words.iter().skip_while(|it| *it != command).skip(1);
-        let own: Vec<_> = own.map(|it| it.to_string_lossy().into_owned()).collect();
-        let for_add = || if command == "add" { tips::for_add(&own) } else { None };
-        tips::for_argument(command, &mistyped).or_else(for_add)
+        tip_for_argument(&mistyped, subcommand_name.unwrap_or_default(), words)
     };
     if let Some(tip) = tip {
         error.remove(ContextKind::SuggestedArg);
@@ -206,6 +204,15 @@ fn tip_for_value(error: &clap::Error, command: &str) -> Option<String> {
     let usage = error.get(ContextKind::InvalidArg)?.to_string();
     let value = error.get(ContextKind::InvalidValue)?.to_string();
     tips::for_value(command, usage.split(' ').next()?, &value)
+}
+
+/// Returns the tip for a `mistyped` option or argument of the subcommand `command`. `words` is the whole command line.
+fn tip_for_argument(mistyped: &str, command: &str, words: &[OsString]) -> Option<String> {
+    let arguments = words.iter().skip_while(|it| *it != command).skip(1);
+    let arguments: Vec<_> = arguments.map(|it| it.to_string_lossy().into_owned()).collect();
+    // The tips of `add` depend on all its arguments, as when a whole `docker stack deploy` command follows it.
+    let for_add = || if command == "add" { tips::for_add(&arguments) } else { None };
+    tips::for_argument(command, mistyped).or_else(for_add)
 }
 
 /// Removes the names that clap suggests although they share only a few letters with the typed word.

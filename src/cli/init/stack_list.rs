@@ -160,7 +160,8 @@ fn source(stack: &StackDefinition, deploy: &StackDeploy) -> String {
     }
 }
 
-/// Returns the keys in which a deploy differs from a plain `docker stack deploy`.
+/// Returns the lines of a `[[stacks]]` entry that say how its deploy differs from a plain `docker stack deploy`, such
+/// as `prune = true`. The default of `--resolve-image` is `always`, which needs no line.
 fn flags(method: &DeployMethod) -> Vec<String> {
     let mut keys = Vec::new();
     let is_plain = method.tool() == Tool::Docker;
@@ -170,7 +171,7 @@ fn flags(method: &DeployMethod) -> Vec<String> {
 
     let flags = method.flags;
     for (key, value) in [("prune", flags.prune), ("with-registry-auth", flags.with_registry_auth)] {
-        // Other tools have other defaults.
+        // Docker has both flags off by default. Another tool may have them on, so it needs `false` to be written too.
         if let Some(value) = value.filter(|is_on| *is_on || !is_plain) {
             keys.push(format!("{key} = {value}"));
         }

@@ -43,7 +43,8 @@ use crate::cli::project::OpenProjects;
 use crate::cli::terminal::Terminal;
 use crate::cli::{choose, running_stacks, swarm};
 
-/// Groups the stacks by swarm, and prints one report on all swarms. Fails if an input cannot be read.
+/// Runs `plan`: simulates where the tasks of the chosen stacks would run on each swarm, and prints one report on all
+/// swarms. Fails if an input cannot be read.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
@@ -72,16 +73,21 @@ pub(super) fn run(
         deploys.repository = Arc::clone(&repository);
         prepared.push(prepare(deploys, &failures, args, global, &mut projects)?);
     }
+
+    // Warn about each `min-available` entry in the settings that names a service which no stack file has.
     for entry in requirements::unmatched(&chosen, &others, &workspace) {
+        // The entry is no mistake if a swarm already runs that service.
         let runs = prepared
             .iter()
             .any(|it| it.planned.swarm.whole().cluster().service(entry.key).is_some());
+        // A warning must belong to a stack, so it goes to the first swarm that has one which Docker accepts.
         if !runs && let Some(swarm) = prepared.iter_mut().find(|it| !it.planned.accepted.is_empty())
         {
             swarm.planned.add_unmatched(&entry);
         }
     }
 
+    // A plan of everything says which stacks it lacks, such as those whose files were skipped.
     let unread =
         if args.selects_stacks() { Gaps::default() } else { unread_stacks(&mut projects)? };
     let simulations = prepared.iter().map(|it| SimulatedSwarm::new(it, &unread, args, global));
@@ -133,8 +139,10 @@ fn choose_stacks(
     Ok(deploys)
 }
 
-/// Replaces the deploys of the files with the stacks as they run, which is what a node takes with it. If none
-/// of them runs, the plan can only be that of their first deploy. The values of `ignored` env files stay private.
+/// Returns the running stacks to plan instead of the `chosen` files, as for `plan --live --drain m1`. Losing a node
+/// affects what runs, which can differ from the files. If none of the stacks runs yet, returns the `chosen` ones.
+///
+/// `ignored` has the values in the env files that Git ignores, so that they can be masked in the running stacks too.
 fn from_what_runs(
     chosen: &[StackDeploy],
     ignored: &Arc<IgnoredText>,
@@ -142,16 +150,16 @@ fn from_what_runs(
     projects: &mut OpenProjects,
     global: &GlobalArgs,
 ) -> Result<Vec<StackDeploy>, Error> {
-    let is_whole = !args.selects_stacks();
-    let of_files = |name: &str| chosen.iter().find(|it| it.stack_name() == name);
-    let is_wanted = |name: &str| is_whole || of_files(name).is_some();
+    let find_chosen = |name: &str| chosen.iter().find(|it| it.stack_name() == name);
+    // Unless the user selects stacks, all running ones count, even those without files.
+    let is_wanted = |name: &str| !args.selects_stacks() || find_chosen(name).is_some();
 
     let mut running = running_stacks::as_they_run(is_wanted, &args.live.engine, projects, global)?;
     for deploy in &mut running {
         deploy.options.ignored_text = Some(Arc::clone(ignored));
-        let Some(files) = of_files(&deploy.stack_name()) else { continue };
-        // The swarm does not know the ignore comments, the settings or the inventory. Files that cannot be read have no
-        // effect on what runs.
+        let Some(files) = find_chosen(&deploy.stack_name()) else { continue };
+        // Copy what only the repository knows: the ignore comments, the severities of the rules, whether this is the
+        // swarm of another environment, and the inventory. Unreadable files are no error, because they are not planned.
         if let Ok(loaded) =
             LoadedStack::read(files.without_nodes(), &Workspace::of(projects.texts.clone()))
         {

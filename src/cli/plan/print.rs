@@ -40,12 +40,12 @@ pub(super) fn report(
     let width = terminal.room();
     let shown = args.sections(global);
     let sections = ShownSections(&shown);
-    // If the nodes are only assumed, their made-up names are shown only in answer to such a question.
+    // Without an inventory, the nodes are assumed. Their made-up names are shown only if an option asks about nodes.
     let asks_about_nodes = args.names_nodes() || !args.add.is_empty() || sections.are_about_nodes();
 
     let rejections = swarms.iter().flat_map(|it| &it.rejections);
-    // Rejections go to standard error if the report has no place for them. A page without any plan has them too, but
-    // is not worth opening, and the editor shows them as a notification instead.
+    // JSON has no place for the errors of the stacks that Docker rejects, so they go to standard error. They also do if
+    // an HTML page has no plan at all: it is not worth opening, so an editor shows them as a notification instead.
     let is_page_without_plan =
         format == PlanFormat::Html && simulations.iter().all(Option::is_none);
     if format == PlanFormat::Json || is_page_without_plan {
@@ -79,8 +79,10 @@ pub(super) fn report(
     }
 
     let verdict = verdict::of_command(&entries, ExitPolicy::DEPLOY);
-    // `--maintenance` has no page, and `--quiet` reports only a failure.
-    if (is_page_without_plan && args.maintenance) || (is_brief && !verdict.fails()) {
+    // `--maintenance` has no HTML format. `maintenance::simulate` refuses it above, but only runs if there is a plan.
+    let has_no_format = is_page_without_plan && args.maintenance;
+    let is_quiet_success = is_brief && !verdict.fails();
+    if has_no_format || is_quiet_success {
         return Ok(verdict);
     }
 

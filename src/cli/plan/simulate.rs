@@ -72,15 +72,18 @@ impl<'p> SimulatedSwarm<'p> {
         let unknown_placement = planned.unknown_placement();
         let mut gaps = planned.gaps();
         gaps.extend(unread_stacks);
+        // An inventory is *half read* if some of its keys were not understood, so the real nodes may differ.
+        let is_half_read = source.half_read().is_some();
         let facts = StatusFacts {
             findings: &status_findings,
             failures: &failures,
             stacks: planned.accepted.iter().map(|it| it.status).max().unwrap_or_default(),
-            knows_nodes: source.assumed().is_none() && source.half_read().is_none(),
-            has_unknown_input: !unknown_placement.is_empty() || source.half_read().is_some(),
+            knows_nodes: source.assumed().is_none() && !is_half_read,
+            has_unknown_input: !unknown_placement.is_empty() || is_half_read,
             lacks_node_sizes: gaps.iter().any(|(kind, _)| kind == GapKind::NodeSizes),
         };
         let (status, entries) = facts.decide(&plan, is_certain, plan.left_to_chance());
+        // An HTML page lets its reader choose which node fails, so it needs a status for each choice.
         let failure_statuses = if offers_failures(args) {
             facts.decide_each_failure(&plan, &doubtful_losses)
         } else {
@@ -156,7 +159,8 @@ impl<'p> SimulatedSwarm<'p> {
     }
 }
 
-/// Returns the plan, and whether its failures are certain.
+/// Simulates the placement of tasks, the updates and the node failures on one swarm, with a progress bar. Returns the
+/// plan with its secrets masked. Fails if it would have too many tasks to fit in memory, or if `--assume` is invalid.
 fn simulate<'p>(
     prepared: &'p PreparedSwarm,
     args: &Arguments,
@@ -172,6 +176,7 @@ fn simulate<'p>(
     let show = |it: plan::Progress| bar.show(label(it.stage), it.done, it.of);
 
     let accepted: Vec<usize> = planned.accepted.iter().map(|it| it.index).collect();
+    // These sections need a second simulation after `--down` or `--drain`, so it only runs if the report may have them.
     let is_about_room =
         |it: &PlanSection| matches!(it, PlanSection::Capacity | PlanSection::Updates);
     let question = PlanQuestion {

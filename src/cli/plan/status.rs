@@ -38,25 +38,22 @@ impl StatusFacts<'_> {
         is_simulation_certain: bool,
         left_to_chance: Vec<usize>,
     ) -> (PlanStatus, Vec<Entry>) {
-        // The status starts from the problems of the plan, such as a pending task, and two flags then bound it. Without
-        // `is_certain`, a failure in the simulation is lowered to a risk. With `has_unknown`, a plan that works is
-        // raised to a risk.
-        //
-        // A failure is not certain if it is confined to *doubted* services, whose placement rests on a default or a
-        // placeholder, such as `${ZONE:-a}`.
+        // If a simulated failure, such as a pending task, rests on a guess, it is lowered to a risk. So is one that is
+        // confined to *doubted* services, whose placement depends on a default or a placeholder, such as `${ZONE:-a}`.
         let doubted = self.findings.iter().filter_map(|it| it.doubted_service.as_deref());
         let is_certain =
             is_simulation_certain && self.knows_nodes && !outcome::fails_only_for(plan, doubted);
+
+        // A plan that works is still a risk if the real placement may be worse. *Possible losses* are the services that
+        // would not recover from `--down` or `--drain` if Swarm happened to put them on those nodes.
+        let may_be_worse = self.has_unknown_input
+            || !left_to_chance.is_empty()
+            || !self.failures.possible_losses(plan).is_empty();
         let basis = PlanBasis {
             lacks_node_sizes: self.lacks_node_sizes,
             stacks: self.stacks,
-            // The first three reasons leave open how many tasks run, or where.
-            has_unknown: self.has_unknown_input
-                || !left_to_chance.is_empty()
-                || !self.failures.possible_losses(plan).is_empty()
-                // This one is a known fact, but needs the same status. A global service that matches no node has no
-                // pending task, so the plan alone would seem to work.
-                || plan.without_node().next().is_some(),
+            // A global service that matches no node is a risk too. It has no pending task, so it would seem to work.
+            has_unknown: may_be_worse || plan.without_node().next().is_some(),
             is_certain,
         };
 

@@ -266,7 +266,8 @@ fn exclude(
     let mut later = OpenProjects::with_settings(&document.text(), document.folder(), global)?;
     let after = &*later.project_containing(directory, SearchDepth::Whole)?;
     no_effect::refuse_if_still_checked(typed, &path, after)?;
-    let consequences: IndexSet<_> = affected.iter().map(|it| fate(it, before, after)).collect();
+    let consequences: IndexSet<_> =
+        affected.iter().map(|it| describe_effect_on(it, before, after)).collect();
     let excerpt = format!("exclude = {}", layout::wrapped(added.iter().collect()));
     let change = Some((Change::ExcludesFile, excerpt));
     Ok(Removal { document, change, consequences: Vec::from_iter(consequences) })
@@ -287,8 +288,9 @@ fn refuse_listed(path: &Path, entries: &[SettingsEntry]) -> Result<(), Error> {
     )))
 }
 
-/// Says what becomes of a `stack` of the project `before` once one of its files is excluded.
-fn fate(stack: &StackDefinition, before: &Project, after: &Project) -> String {
+/// Tells the user of `remove PATH` whether a `stack` with a file at that path is still checked. `before` and `after`
+/// are the repository's stacks without and with the new `exclude` pattern.
+fn describe_effect_on(stack: &StackDefinition, before: &Project, after: &Project) -> String {
     let name = name_of(&before.root, stack).unwrap_or_default();
     match &stack.from {
         _ if after.stacks.iter().any(|it| it.files == stack.files) => {

@@ -94,7 +94,8 @@ impl SettingsDocument {
         layout::remove_entry(&mut self.toml, index).ok_or_else(|| self.cannot_edit())
     }
 
-    /// Adds the `items` that it lacks to a top-level list, and returns them. A new list gets the `comment`.
+    /// Adds `items` to the top-level list `key` of the settings, such as `exclude`, and returns those that were not yet
+    /// in it. If the list does not exist, it is created, with the `comment` above it.
     pub(super) fn extend_list(
         &mut self,
         key: &str,
@@ -111,7 +112,7 @@ impl SettingsDocument {
             layout::extend_list(list, &items);
         } else {
             let mut list = layout::wrapped(items.iter().collect());
-            // Set it apart from a table that would follow without a blank line.
+            // In a file that has only tables, the list goes directly above the first one, so add a blank line.
             if !self.toml.is_empty() && !self.toml.iter().any(|(_, it)| it.is_value()) {
                 list.decor_mut().set_suffix("\n");
             }

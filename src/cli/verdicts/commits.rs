@@ -10,8 +10,10 @@ use crate::output::{
 };
 use crate::review::verdict;
 
-/// Judges the `change` of one commit for its row in `diff --last`. It is judged twice: as a `whole`, and on its `own`,
-/// without the problems that its parent had too, so that one broken commit is not blamed on all the commits after it.
+/// Judges the `change` of one commit for its row in `diff --last`, which lists the recent commits.
+///
+/// A problem is *inherited* if the parent commit had it too. The `whole` verdict includes such problems. The `own` one
+/// does not, so that the commits after a broken one are not all blamed for it.
 pub(crate) fn assess(mut change: ComparedChange, options: ReportOptions) -> JudgedCommit {
     let verdict_of = |change: &ComparedChange| {
         let verdict = verdict::decide(&change.entries(), options.policy);

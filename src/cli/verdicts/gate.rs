@@ -68,14 +68,14 @@ pub(crate) fn join(job: &mut GateReport, mut checked: Vec<Listed>) {
         job.shown.extend(match_finding(problem, &mut index, &mut checked, job.fail_on));
     }
 
-    // A finding of `check` counts in the verdict if it is new and at least a warning, or if it reaches `--fail-on`.
-    // Those that `diff` shows are already counted there.
+    // Collect the further findings of `check` that bear on the verdict of the job: the warnings and errors that the
+    // change introduces, and all that reach `--fail-on`, however old.
     for (sources, findings) in &checked {
         for finding in findings.iter() {
             let is_new = finding.stage.listing.is_new && finding.severity >= Severity::Warning;
-            if (is_new || finding.severity >= job.fail_on)
-                && !job.shown.contains(&key_of(finding, sources))
-            {
+            let affects_verdict = is_new || finding.severity >= job.fail_on;
+            // A finding that `diff` shows too must not count twice.
+            if affects_verdict && !job.shown.contains(&key_of(finding, sources)) {
                 let stack = finding.stage.listing.labels.first().cloned().unwrap_or_default();
                 let weight = ProblemAssessment::of_other_in_job(finding);
                 job.others.push(Entry { stack, rule: Some(finding.rule), weight });

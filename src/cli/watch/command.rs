@@ -111,14 +111,15 @@ fn option<'w>(words: &mut impl Iterator<Item = &'w str>) -> Option<(&'w str, Opt
     Some(word.split_once('=').map_or((word, None), |(name, value)| (name, Some(value))))
 }
 
-/// Runs a command and returns whether it succeeded. With `is_json`, its standard output goes to standard
-/// error. Fails if the command cannot be started.
+/// Runs the user's deploy command, the `words` after `watch --`, and returns whether it succeeded. Having no command
+/// counts as success. Fails if the command cannot be started.
 pub(super) fn run(words: &[String], is_json: bool) -> Result<bool, Error> {
     let [program, args @ ..] = words else { return Ok(true) };
     let _phase = Phase::start("the deploy command");
 
     let mut command = Command::new(program);
     command.args(args);
+    // Standard output must have only the JSON of `watch`.
     if is_json {
         command.stdout(Stdio::from(std::io::stderr()));
     }

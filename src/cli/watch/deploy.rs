@@ -35,7 +35,10 @@ pub(super) struct WatchedDeploy<'a> {
 }
 
 impl<'a> WatchedDeploy<'a> {
-    /// Fails if the command can wait forever, or if its stack files cannot be found.
+    /// Works out which swarm, stack and files `watch` is about. Its own options take precedence over those of the
+    /// `docker stack deploy` command that it runs.
+    ///
+    /// Fails if that command can wait forever, or if its stack files cannot be found.
     pub(super) fn new(args: &'a Arguments, global: &'a GlobalArgs) -> Result<Self, Error> {
         let _phase = Phase::start("choosing the stacks");
         let command_line = WatchedCommand::read(&args.command).unwrap_or_default();
@@ -134,8 +137,8 @@ impl<'a> WatchedDeploy<'a> {
             .collect()
     }
 
-    /// Finds the stack files to compare with. Returns `None` if they are unknown or came from standard
-    /// input.
+    /// Finds the stack files with which `watch` compares the running services, from `-c` or the `name` of the stack.
+    /// Returns `None` if they are unknown or came from standard input.
     fn find_stack(&self, name: Option<&str>) -> Result<Option<StackDeploy>, Error> {
         let files = &self.files;
         let reads_stdin = files.iter().any(|it| it == Path::new("-"));
@@ -152,12 +155,15 @@ impl<'a> WatchedDeploy<'a> {
         };
         let mut projects = OpenProjects::new(self.global)?;
         projects.connection = self.engine.connection();
+        // `watch` takes no argument such as `staging` that selects an environment, so no hint may suggest one.
         projects.can_select_environment = false;
         match choose::one(&[], &stack, &mut projects) {
+            // The swarm might run another environment of the stack, so the variables of this one are taken as unknown.
             Ok(stack) if !stack.swarm.other_environments.is_empty() => {
                 Ok(Some(stack.for_any_environment()))
             }
             Ok(stack) => Ok(Some(stack)),
+            // A stack can be watched by its name alone, even if the repository has no stack of that name, or several.
             Err(Error::Usage(_)) if files.is_empty() => Ok(None),
             Err(error) => Err(error),
         }

@@ -40,9 +40,9 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let deploy = WatchedDeploy::new(args, global)?;
     let target = deploy.engine.target()?;
-    // A wrong address or a missing right won't go away.
-    let may_pass = |error: &Error| matches!(error, Error::Engine(it) if it.may_pass());
-    let (mut manager, before) = patiently(args.timeout, may_pass, || {
+    // Retry while the manager is busy, as during a leader election, but not for a wrong address or a denied request.
+    let is_temporary = |error: &Error| matches!(error, Error::Engine(it) if it.may_pass());
+    let (mut manager, before) = patiently(args.timeout, is_temporary, || {
         let mut manager = ManagerSession::connect(&target)?;
         let services = manager.services()?;
         Ok((manager, services))
@@ -65,6 +65,7 @@ pub(super) fn run(
         }
         other => other,
     };
+    // The manager has answered before, so any error is worth a retry here.
     let after = if deploy.has_command() {
         &patiently(args.timeout, |_| true, || manager.services()).map_err(give_up)?
     } else {
@@ -83,11 +84,11 @@ pub(super) fn run(
 
     let stacks = deploy.stacks(&services)?;
     let mut notes = Vec::new();
-    // Converged services can still differ from the stack files, so `verify` compares them, and may replace `end`. It
-    // ignores the services that were not followed. That needs files: either `declared` had them, or the command names
-    // no stack, as with a script, whose stacks were only found just now.
+    // The files of a named stack were looked for before the deploy. A script names no stack, so its files may have been
+    // found only just above.
     let may_have_files = declared.is_some() || deploy.name.is_none();
     if may_have_files {
+        // Converged services can still differ from the stack files, in which case `verify` replaces `end`.
         notes.extend(verdict::verify(&mut end, &stacks, &after.names_except(&services), &deploy)?);
     }
 

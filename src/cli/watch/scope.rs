@@ -139,6 +139,7 @@ impl Scripts {
         let of_runner = files.find(|it| Path::new(it).is_file() || directory.join(it).is_file());
         let written = Path::new(of_runner.unwrap_or(word));
         let is_script = of_runner.is_some() || is_program(word);
+        // Scripts can name further scripts, so their number and size are limited.
         if !is_script || self.paths.len() >= MAX_SCRIPTS {
             return None;
         }

@@ -300,8 +300,7 @@ impl std::fmt::Display for Drift {
                 write!(f, "node `{node}` is in the swarm, but not in this file")
             }
             Self::Node { node, what, file, live } => {
-                // `shown` formats its first value, and uses the other one to choose the precision of an amount of
-                // memory.
+                // `shown` also takes the other value, so that two different amounts of memory don't look equal.
                 let actual = shown(*what, live, file);
                 let listed = shown(*what, file, live);
                 write!(f, "`{}` of `{node}` is `{actual}` in the swarm, not `{listed}`", what.key())

@@ -77,7 +77,8 @@ pub enum Transport {
 }
 
 impl Ports {
-    /// Reads one item, such as `80`, `8000-8010/udp`, `esp` or `all`. A number alone is a TCP port.
+    /// Parses the traffic that a firewall rule allows, such as `80`, `8000-8010/udp`, `esp` or `all`. A number alone is
+    /// a TCP port.
     pub fn read(text: &str) -> Option<Self> {
         match text {
             "all" => return Some(Self::All),
@@ -95,6 +96,7 @@ impl Ports {
 
         let (first, last) = ports.split_once('-').unwrap_or((ports, ports));
         let port = |text: &str| {
+            // `parse` alone would accept `+80`.
             let digits = text.bytes().all(|it| it.is_ascii_digit());
             text.parse::<u16>().ok().filter(|it| digits && *it > 0)
         };

@@ -75,8 +75,11 @@ fn occurrences(text: &str, known: &[String]) -> impl Iterator<Item = Range<usize
     known.iter().flat_map(|it| text.match_indices(it.as_str())).map(|(at, it)| at..at + it.len())
 }
 
-/// Removes secrets from the error messages of tasks. A task that fails to start often repeats a
-/// part of its service, such as the command or the options of a mount. With `private`, all private pieces of that service go too.
+/// Masks the secrets in the error messages of `tasks`. A task that fails to start often repeats a part of its service,
+/// such as the command or the options of a mount.
+///
+/// `private` knows which text is public. With it, any other value that an error quotes from the service's variables,
+/// labels, options or command is masked too, even if it does not look like a secret.
 pub fn in_task_errors(services: &[Value], tasks: &mut [Value], private: Option<&PrivateText>) {
     let services: FxHashMap<&str, &Value> =
         services.iter().filter_map(|it| Some((it.get("ID")?.as_str()?, it))).collect();
@@ -216,11 +219,12 @@ impl Hashing<'_> {
         self.hide_in_value(value, "Spec", "", MAX_DEPTH, &[]);
     }
 
-    /// Hides the secrets in the value of `key`, which is a field of `parent`.
+    /// Replaces the secrets in a part of an Engine API response with hashes, so that they can still be compared.
+    /// `value` is under `key` in the object `parent`.
     ///
-    /// The key decides how a text is read: `Env` has `NAME=VALUE` items, and the words of a command are examined together,
-    /// because a secret can follow `--password`. A label or an argument may repeat a secret variable of the enclosing spec,
-    /// which is what `repeated` is for.
+    /// The key decides how a text is read: `Env` has `NAME=VALUE` items, and the words of a command are examined
+    /// together, because a secret can follow `--password`. `repeated` has the secret variables of the enclosing spec,
+    /// which a label or an argument may repeat. The secrets in `self.known` are hidden wherever they occur.
     fn hide_in_value(
         self,
         value: &mut Value,
@@ -242,9 +246,11 @@ impl Hashing<'_> {
 
         match value {
             Value::Null | Value::Bool(_) | Value::Number(_) => {}
+            // The user writes such text, as in a label or an option, so it can contain anything.
             Value::String(text) if is_free_text(key, parent) => {
                 self.hide_in_free_text(text, in_scalar(text, key, parent), repeated);
             }
+            // Docker's messages are never compared, so they get a mask instead of a hash.
             Value::String(text) if MESSAGES.contains(&key) => {
                 let known = occurrences(text, self.known).collect();
                 *text = in_message(&replaced(text, known, |_| MASK.to_owned()));
@@ -273,11 +279,12 @@ impl Hashing<'_> {
             Value::Object(entries) => {
                 // The spec of a config has its whole content in `Data`.
                 if is_spec {
-                    content(entries);
+                    hash_content(entries);
                 }
                 for (name, it) in &mut *entries {
                     self.hide_in_value(it, name, key, depth, repeated);
                 }
+                // The user chooses the keys of maps such as `Labels`, so a key can contain a secret too.
                 if has_own_keys(key) && !self.known.is_empty() {
                     let named = std::mem::take(entries).into_iter();
                     *entries = named.map(|(name, it)| (self.without_known(&name), it)).collect();
@@ -331,7 +338,7 @@ fn as_text(value: &mut Value) -> Option<&mut String> {
 }
 
 /// Replaces the `Data` of a config with its hash.
-fn content(entries: &mut Map<String, Value>) {
+fn hash_content(entries: &mut Map<String, Value>) {
     let Some(Value::String(data)) = entries.get("Data") else { return };
     // If the data is not valid base64, hash the string itself.
     let bytes = STANDARD.decode(data).unwrap_or_else(|_| data.clone().into_bytes());

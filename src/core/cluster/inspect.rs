@@ -36,7 +36,8 @@ pub(super) fn unusable_output(source: SourceId, text: &str) -> Option<Problem> {
     )))
 }
 
-/// Reads the list of nodes, and reports items that are not nodes.
+/// Reads the list of nodes that `docker node inspect` prints. An item is taken for a node if it has `Spec` or
+/// `Description`, the two sections that describe one. Any other is reported.
 pub(super) fn nodes(root: &yaml::Node) -> (Cluster, Vec<Problem>) {
     let mut cluster = Cluster::default();
     let mut problems = Vec::new();

@@ -62,15 +62,15 @@ pub fn of_service(service: &Service, sources: &Sources) -> BTreeSet<NameVariable
         let Some(written) = written_string(span, sources).filter(|it| it.contains('$')) else {
             continue;
         };
+        // Reduce `${A:?set it}` to `${A}`, or its message would be taken for another host.
         let written = with_plain_uses(&written);
         // An item of a list starts with `NAME=`. A `=` after a `(` is inside a Traefik rule instead.
         let value = written
             .split_once('=')
             .filter(|(key, _)| !key.contains('('))
             .map_or(&*written, |(_, value)| value);
-        // A variable can be a whole Traefik rule, as in `rule=${RULE}`, and then supplies whatever host that has. A
-        // sample rule shows whether this label takes one.
-        let is_whole_rule = !value.contains('(') && !served_hosts(name, "Host(a)").is_empty();
+        // A variable can be a whole Traefik rule, as in `rule=${RULE}`, and then supplies whatever host that has.
+        let is_whole_rule = !value.contains('(') && accepts_traefik_rule(name);
         let hosts = served_hosts(name, value);
         if hosts.is_empty() && is_whole_rule {
             add_variables_in(NameKind::Host, value);
@@ -80,11 +80,21 @@ pub fn of_service(service: &Service, sources: &Sources) -> BTreeSet<NameVariable
         }
     }
 
-    // `environment: [VIRTUAL_HOST]` passes a variable on without a `$`. A sample value shows whether it names a host.
+    // `environment: [VIRTUAL_HOST]` passes a variable on without a `$`.
     let passed = service.environment.iter().filter(|it| it.from_shell || it.value.is_none());
-    let passed = passed.map(|it| &it.name.value).filter(|it| !served_hosts(it, "a").is_empty());
+    let passed = passed.map(|it| &it.name.value).filter(|it| accepts_plain_host(it));
     found.extend(passed.map(|it| NameVariable { kind: NameKind::Host, name: it.clone() }));
     found
+}
+
+/// Whether a proxy would find a host if the label or variable with this `name` had a Traefik rule as its value.
+fn accepts_traefik_rule(name: &str) -> bool {
+    !served_hosts(name, "Host(a)").is_empty()
+}
+
+/// Whether a proxy takes the value of the label or variable with this `name` for a host, as for `VIRTUAL_HOST`.
+fn accepts_plain_host(name: &str) -> bool {
+    !served_hosts(name, "a").is_empty()
 }
 
 /// Writes each use of a variable as `${NAME}`, followed by those in its default. Otherwise `${A:?set it}` would seem to be

@@ -54,8 +54,8 @@ impl Likeness {
         Self::Address,
     ];
 
-    /// Whether this kind of likeness shows that an `entry` of the inventory `file` describes the node at `index` in the
-    /// `live` swarm.
+    /// Whether an `entry` of the inventory `file` and the node at `index` in the `live` swarm are the same machine by
+    /// this criterion, such as their ID or their hostname.
     fn applies(self, entry: &Named<Node>, file: &Cluster, live: &Cluster, index: usize) -> bool {
         let node = &live.nodes[index];
         let has_id = entry.id.value == node.id.value;
@@ -77,7 +77,8 @@ impl Likeness {
                     && entry.address.value == node.address.value
             }
         };
-        // A machine that has rejoined the swarm also has an old node, which is down. Only `FormerId` pairs with that.
+        // A machine that has rejoined the swarm also has an old node, which is down and has a `living_twin`. An entry
+        // should match the new node instead, so only `FormerId`, a later criterion, accepts the old one.
         is_alike && (self == Self::FormerId || live.living_twin(index).is_none())
     }
 }
@@ -124,8 +125,8 @@ pub fn copy_ids(live: &Cluster, file: &mut Cluster) {
     }
 }
 
-/// Gives the nodes of `live` their [`MANUAL_KEYS`] from the inventory `file`. Findings about these then point into that
-/// file.
+/// Copies the settings that Docker does not know, such as a node's `zone` or `firewall` (see [`MANUAL_KEYS`]), from the
+/// inventory `file` to the matching nodes of the `live` swarm. Findings about them then point into that file.
 pub fn copy_manual_settings(file: &Cluster, live: &mut Cluster) {
     let pairs = pair_nodes(file, live);
     for (entry, index) in file.nodes.iter().zip(&pairs) {
@@ -149,6 +150,7 @@ pub fn copy_manual_settings(file: &Cluster, live: &mut Cluster) {
         }
 
         let node = &mut live.nodes[index];
+        // A finding about a blocked port points at the name of the node.
         node.name.place = entry.name.place;
         node.value.firewall = Some(firewall);
     }

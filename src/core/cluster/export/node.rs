@@ -29,7 +29,8 @@ pub(super) fn all(cluster: &Cluster, out: &mut String) -> Vec<String> {
     names
 }
 
-/// Returns a unique name for each node: its hostname, plus its ID if the hostname is ambiguous.
+/// Returns the key of each node in an exported inventory. That is its hostname, plus its ID if the hostname is empty or
+/// several nodes have it, as after a machine has rejoined the swarm.
 fn names(cluster: &Cluster) -> Vec<String> {
     let mut counts: FxHashMap<&str, usize> = FxHashMap::default();
     for node in &cluster.nodes {
@@ -39,10 +40,8 @@ fn names(cluster: &Cluster) -> Vec<String> {
     let name = |node: &crate::source::Named<Node>| {
         let name = &node.name.value;
         let id = &node.value.id.value;
-        match counts.get(name.as_str()) {
-            Some(1) if !name.is_empty() => name.clone(),
-            _ => format!("{name}-{id}"),
-        }
+        let is_unique = counts.get(name.as_str()) == Some(&1);
+        if is_unique && !name.is_empty() { name.clone() } else { format!("{name}-{id}") }
     };
     cluster.nodes.iter().map(name).collect()
 }

@@ -160,8 +160,9 @@ fn port(port: &PortConfig) -> Option<String> {
     Some(format!("{{{}}}", parts.join(", ")))
 }
 
-/// Writes the tasks that are assigned to nodes, using the node names in `names`. Tasks that have
-/// ended and remain only as history are omitted.
+/// Writes the `tasks` section of an inventory, which says what runs on each node. `names` has the key of each node.
+///
+/// Tasks that have ended or have no node are omitted, and so are the defaults `count: 1` and `running`.
 pub(super) fn tasks(cluster: &Cluster, names: &[String], out: &mut String) {
     let Some(all) = &cluster.tasks else { return out.push_str("# tasks: not known\n") };
     let mut lines = String::new();

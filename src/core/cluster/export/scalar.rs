@@ -5,8 +5,12 @@ use std::fmt::Write;
 use crate::amount;
 use crate::yaml::emit::reads_as_other;
 
-/// Formats a string, with quotes if it needs them.
+/// Formats a string for YAML. It gets quotes if it has special characters, or would be read as another type, as `no`
+/// and `1.5` would.
 pub(super) fn scalar(text: &str) -> String {
+    /// The line and paragraph separators, the byte order mark, and two characters that YAML forbids.
+    const UNPRINTABLE: [char; 5] = ['\u{2028}', '\u{2029}', '\u{feff}', '\u{fffe}', '\u{ffff}'];
+
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "_./-".contains(c);
     let is_plain_start = |c: char| c.is_ascii_alphanumeric() || "_/".contains(c);
     let looks_plain = text.starts_with(is_plain_start) && text.chars().all(is_plain);
@@ -18,11 +22,7 @@ pub(super) fn scalar(text: &str) -> String {
     for c in text.chars() {
         match c {
             '"' | '\\' => out.extend(['\\', c]),
-            // Escape control characters and invisible characters.
-            c if c.is_control() || matches!(c, '\u{2028}' | '\u{2029}' | '\u{feff}') => {
-                let _ = write!(out, "\\u{:04x}", c as u32);
-            }
-            '\u{fffe}' | '\u{ffff}' => {
+            c if c.is_control() || UNPRINTABLE.contains(&c) => {
                 let _ = write!(out, "\\u{:04x}", c as u32);
             }
             c => out.push(c),

@@ -7,7 +7,8 @@ use crate::cluster::inventory::reader::{InventoryReader, plain};
 use crate::source::Spanned;
 use crate::yaml::{Node, Value};
 
-/// Reads a mapping with `default` and `allow`, or only the list of what is allowed.
+/// Reads a node's `firewall` in an inventory. It is a mapping such as `{default: deny, allow: [22]}`, or only the list
+/// of what is allowed, such as `[22, 80/tcp]`.
 pub(super) fn read(reader: &mut InventoryReader, node: &Node) -> Firewall {
     let (default, rules) = if let Some(rules) = node.as_list() {
         (None, rules)
@@ -25,7 +26,8 @@ pub(super) fn read(reader: &mut InventoryReader, node: &Node) -> Firewall {
     Firewall { default: default.unwrap_or_default(), allow }
 }
 
-/// Reads a mapping with `from` and `ports`, or a port that is open to everyone.
+/// Reads one rule of a node's `firewall`. It is a mapping such as `{from: 10.0.0.0/8, ports: [22]}`, or only a port
+/// such as `80/tcp`, which is open to everyone.
 fn allow(reader: &mut InventoryReader, node: &Node) -> Allow {
     let (from, items) = if matches!(node.value, Value::Int(_) | Value::Text(_)) {
         (None, std::slice::from_ref(node))

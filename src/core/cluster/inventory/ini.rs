@@ -5,13 +5,14 @@ use crate::cluster::{Kind, Problem};
 use crate::source::{SourceId, Span};
 use crate::yaml::Value;
 
-/// Returns a problem if the text starts like an INI file, and `document` shows that it is not meant as YAML.
+/// Returns a problem if the `text` of an inventory is an Ansible inventory in INI format, which starts with a group
+/// such as `[managers]` or a host such as `m1 ansible_host=10.0.0.1`. `document` is the result of parsing it as YAML.
 pub(super) fn wrong_format(
     source: SourceId,
     text: &str,
     document: &InventoryDocuments,
 ) -> Option<Problem> {
-    // `[m1]` on its own is a valid list of nodes.
+    // As YAML, an INI file is a syntax error or one long string. `[m1]` on its own is a valid list of nodes instead.
     if document.errors.is_empty() && !matches!(document.root.value, Value::Text(_)) {
         return None;
     }

@@ -61,6 +61,8 @@ fn written_leader(cluster: &Cluster, text: &str) -> Option<u32> {
     Some(index as u32)
 }
 
+/// Reads a file that describes a swarm, which is the table of `docker node ls`, or else YAML or JSON. Returns the
+/// usable part, and the problems in the order of the text. Further facts, such as `shared-paths`, go into `facts`.
 fn read_text(source: SourceId, text: &str, facts: &mut InventoryFacts) -> (Cluster, Vec<Problem>) {
     if is_node_table(text) {
         facts.reported.is_node_table = true;

@@ -34,10 +34,11 @@ pub(super) fn all(
     found
 }
 
-/// Sets the roles that depend on where the `nodes` are listed, which is under the inventory's `key`.
+/// Decides the role of each node that has none, or has the ambiguous `role: follower`. `key` is the section of the
+/// inventory that lists the `nodes`.
 ///
-/// Under `managers` or `workers`, a node gets that role if it has none, or has the ambiguous `role: follower`.
-/// Elsewhere, a follower has been read as a worker, and that is corrected if the section also says `role: worker`.
+/// In the sections `managers` and `workers`, such a node gets the role of its section. In `nodes`, it stays a worker,
+/// except that a follower is a manager if another node has `role: worker`.
 fn infer_roles(reader: &InventoryReader, key: &str, nodes: &mut [Named<Node>]) {
     // The parsed role cannot tell `worker` from `follower` or from a missing key, so look at the file's text.
     let written_role = |node: &Node| {

@@ -251,8 +251,10 @@ impl InventoryReader<'_> {
         number.map(|it| Spanned::new(it, node.place))
     }
 
-    /// Reads labels in the order of the file. Numbers, booleans and dates keep their spelling.
-    /// A list has them as `docker node update --label-add` takes them.
+    /// Reads the labels under `key`, and returns the location, name and value of each, in the order of the file.
+    ///
+    /// They are a mapping such as `{zone: a}`, or strings as for `docker node update --label-add`, such as
+    /// `[zone=a, ssd]`. Numbers, booleans and dates keep their spelling.
     pub(super) fn labels(
         &mut self,
         key: &str,

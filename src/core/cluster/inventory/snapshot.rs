@@ -71,7 +71,7 @@ fn object_names(items: &[Node]) -> Vec<Spanned<String>> {
     items.iter().filter_map(|it| it.get("Spec")?.get("Name")).map(named).collect()
 }
 
-/// Reads the swarm-wide settings. A value of 0 means unset.
+/// Reads the swarm-wide network settings from a snapshot's copy of `docker info`. A value of 0 means unset.
 fn settings(root: &Node) -> Settings {
     let path = ["info", "Swarm", "Cluster"];
     let Some(node) = path.iter().try_fold(root, |node, key| node.get(key)) else {
@@ -83,6 +83,7 @@ fn settings(root: &Node) -> Settings {
         _ => None,
     };
     let pools = node.get("DefaultAddrPool").and_then(Node::as_list).unwrap_or_default();
+    // Ignore a value that is too large for a port, or for the prefix length of an IPv4 subnet.
     let port = number("DataPathPort").filter(|it| it.value <= 65535);
     let size = number("SubnetSize").filter(|it| it.value <= 32);
 

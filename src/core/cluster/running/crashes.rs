@@ -74,7 +74,8 @@ fn is_between_crashes(task: &Value, earlier: &[&mut Value], service: &Value, now
     let (age, min_crashes) = match state(task) {
         // A single crash is no loop, unless it has stopped the update.
         TaskState::Running => (age_at(task, now), if is_paused { 1 } else { 2 }),
-        // Swarm has stopped this task, so it cannot get any older. Here, one crash before it is enough.
+        // A task that Swarm has stopped would count as proof that its version worked. One earlier crash is enough to
+        // doubt that.
         TaskState::Shutdown => (life(task), 1),
         _ => return false,
     };

@@ -105,7 +105,8 @@ impl TaskExpectation {
             return true;
         }
 
-        // The task ran until it ended or was replaced, and only started after the restart delay.
+        // The task ran until its end (`life`) or its replacement, whichever came first. Both count from its creation,
+        // after which it waited for the restart delay.
         let uptime = task.life.min(task.replaced_after).saturating_sub(self.restart_delay);
         // A node that comes back reports the tasks that Swarm has replaced in the meantime as failed.
         let is_reported_late = task.state == TaskState::Failed

@@ -266,8 +266,8 @@ impl DeployedState {
     /// Reads the services, networks, secrets and configs of a real swarm from a snapshot of the Engine's responses,
     /// skipping invalid objects.
     ///
-    /// A list that the snapshot lacks, as when access was denied, is marked in `unseen`, so that a diff doesn't
-    /// take its objects as absent. `is_whole` says that this is the whole swarm, not just one stack.
+    /// A list that the snapshot lacks, as when access was denied, is marked in `unreadable_lists`, so that a diff
+    /// doesn't take its objects as absent. `is_whole` says that this is the whole swarm, not just one stack.
     pub fn of_snapshot(snapshot: &Snapshot) -> Self {
         let networks: Vec<_> = snapshot.networks.iter().flatten().filter_map(network).collect();
         let configs: BTreeMap<_, _> =
@@ -286,7 +286,7 @@ impl DeployedState {
         let used_secrets = containers.flat_map(|it| &it.secrets).map(|it| it.name.clone());
         let used_secrets = Arc::new(used_secrets.collect());
 
-        let unseen = UnreadableLists {
+        let unreadable_lists = UnreadableLists {
             services: snapshot.services.is_none(),
             networks: snapshot.networks.is_none(),
             secrets: snapshot.secrets.is_none(),
@@ -300,7 +300,7 @@ impl DeployedState {
             secrets,
             configs: configs.into(),
             networks: networks.into_iter().map(|it| (it.spec.name.clone(), it)).collect(),
-            unreadable_lists: unseen,
+            unreadable_lists,
             pieces: Arc::new(SwarmPieces::of_snapshot(snapshot)),
             used_secrets,
             facts: SpecFacts::default(),
@@ -444,7 +444,8 @@ fn tasks_by_service(
         .filter_map(|it| Some((text(it, "ID"), times::deployed_at(it)?)))
         .collect();
 
-    // Among tasks with equal times or none, one with an error counts as older than the others.
+    // If the times are equal or missing, a task with an error counts as older, as a failed task is older than its
+    // replacement.
     let mut values: Vec<&Value> = snapshot.tasks.as_ref()?.iter().collect();
     values.sort_by_key(|it| (it["CreatedAt"].as_str(), it["Status"]["Err"].is_null()));
 
