@@ -105,7 +105,8 @@ impl EnvLoadings {
         };
         let only_in_rest: Vec<_> =
             rest.0.iter().filter(|it| fuller.counterpart(it).is_none()).collect();
-        // If one path loads `prod.env` and the other `test.env`, we can't tell which values the deploy gets.
+        // If one path loads `prod.env` and the other `test.env`, we can't tell which values the deploy gets. Without
+        // such a rival, a file of the repository (`Present`) counts as loaded even if only the fuller path loads it.
         let has_rival_files = only_in_rest.iter().any(|it| matches!(it, EnvLoading::Present(_)));
 
         let of_fuller = fuller.0.iter().map(|it| (it, rest.counterpart(it)));

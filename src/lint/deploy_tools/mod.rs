@@ -328,12 +328,13 @@ impl DeployMethod {
         // What either command does counts: waiting for the tasks, creating objects, and loading env files.
         self.waits_for_tasks |= other.waits_for_tasks;
         self.unwatched_in = self.unwatched_in.take().or(other.unwatched_in.take());
-        if self.release != other.release {
-            self.release = ReleaseMode::AtOnce;
-        }
         self.created_objects.append(&mut other.created_objects);
         if self.loaded_env_files != other.loaded_env_files {
             Arc::make_mut(&mut self.loaded_env_files).merge(&other.loaded_env_files);
+        }
+        // The services count as deployed in steps only if both commands do that.
+        if self.release != other.release {
+            self.release = ReleaseMode::AtOnce;
         }
         // A variable counts as not reaching Docker, or as having a known value, only if both commands agree.
         self.lost_variables
@@ -413,6 +414,8 @@ impl StackLoader for ToolLoader {
             (None, None) => None,
         };
         let disk = GeneratedEnvFile { disk: input.disk, generated };
+        // Recent versions of Docker reject a date without quotes, such as `2024-03-01`. A tool may add the quotes, or
+        // bring an older client.
         let client = input.environment.client();
         let lenient = behavior
             .may_accept_dates
@@ -441,7 +444,8 @@ impl StackLoader for ToolLoader {
         let removal_without_wait = self.method.removal.as_ref().filter(|it| !it.waits);
         stack.tool.removed_just_before = removal_without_wait.map(|it| (it.path.clone(), it.line));
         stack.tool.lost_variables.clone_from(&self.method.lost_variables);
-        // The settings and the options can say that a job has more variables than it shows.
+        // `NeverSet` means that no step of the CI job sets a variable. Drop that claim if the settings or the options
+        // say that the deploy has it.
         stack.tool.lost_variables.retain(|it| {
             let is_stated = input.environment.contains_key(&it.name)
                 || input.environment.given().names.contains(&it.name);

@@ -69,8 +69,10 @@ pub(crate) fn give(
     rename(stack, namespace, |it| by_pattern(pattern, it), folder, files);
 }
 
-/// Renames the configs and secrets of a stack, whose files are relative to `folder`. An object whose
-/// file cannot be read keeps its name.
+/// Gives the configs and secrets of a stack the names that a deploy tool derives from their content. For example,
+/// swarm-cd deploys the config `site` of the stack `shop` as `shop-site-HASH`.
+///
+/// Their files are relative to `folder`. An object without a readable file keeps its name.
 pub(super) fn rename(
     stack: &mut Stack,
     stack_name: &str,

@@ -24,7 +24,8 @@ static STATEMENT: LazyLock<Option<Regex>> = LazyLock::new(|| {
     .ok()
 });
 
-/// Returns the byte ranges of the outermost blocks of a template, in order.
+/// Returns the byte ranges of the outermost blocks of a template, such as `{% if debug %}…{% endif %}`, in order. Their
+/// text may never reach Docker.
 pub(crate) fn conditional_ranges(text: &str) -> Vec<Range<usize>> {
     let mut ranges: Vec<Range<usize>> = Vec::new();
     let mut depth = 0_usize;
@@ -34,6 +35,7 @@ pub(crate) fn conditional_ranges(text: &str) -> Vec<Range<usize>> {
             continue;
         }
 
+        // A statement that opens a block has no named group. Until it is closed, the block reaches to the file's end.
         if statement.name("end").is_none() {
             if depth == 0 {
                 ranges.push(start..text.len());

@@ -109,8 +109,8 @@ fn translate(text: &str, environment: &Environment) -> String {
     }
 
     let knows_all_variables = !environment.unknown().variables && !environment.given().others;
-    // A variable without a value stays unexpanded if the deploy is known to set it, or might. In the latter case, a
-    // default as in `${A:-x}` is used anyway, because it is the likeliest value.
+    // Decides whether a variable without a value expands as unset, or stays as it is written because the deploy sets
+    // it. If the deploy only might set it, a default as in `${A:-x}` is the likeliest value, so that is expanded.
     let is_unset = |it: &VariableReference| {
         !environment.given().names.contains(it.name)
             && (knows_all_variables || it.operator.ends_with('-'))

@@ -90,7 +90,7 @@ impl MisreadFile {
 
         for (line, cause) in self.misread(text, environment) {
             let name = text[line.name.clone()].trim_end();
-            // The shell gets another value than `{{ region }}`.
+            // In `REGION={{ region }}`, the spaces do no harm if a step of the deploy fills in the placeholder first.
             if environment
                 .env_placeholders()
                 .loaded()

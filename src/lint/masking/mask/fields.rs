@@ -53,11 +53,11 @@ impl Mask {
         })
     }
 
-    /// Masks the old value of a variable of a running service. A report can show such a `text` as far as a commit
-    /// explains it, as `redis://:${PASSWORD}@cache` explains all but the password.
+    /// Masks the value `text` that an environment variable has in a running service, so that a diff can show the parts
+    /// that are in Git anyway. If a commit has `redis://:${PASSWORD}@cache`, that is all but the password.
     ///
-    /// The byte ranges are the parts that variables have supplied. The `unchanged` ones are also in the new value, and
-    /// are masked as they are there. The `private` ones, whose variable has changed or left the field, are hidden.
+    /// The byte ranges mark what interpolation has inserted. The `unchanged` ones are also in the new value, and are
+    /// masked in the same way as there. The `private` ones, whose variable has changed or left the field, are hidden.
     pub fn committed(
         &self,
         place: FieldPlace,

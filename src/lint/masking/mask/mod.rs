@@ -194,7 +194,8 @@ impl Mask {
                 parts.flat_map(|it| mask.rule.withheld.rest_of_values(text, it)).collect();
             private.extend(rest);
         }
-        // Ranges with only punctuation between them become one mask.
+        // Neighboring ranges become one mask: private ones across separators such as `:` and `/`, and then all of them
+        // across a single mark such as `-`.
         let mut hidden = pieces::joined(text, private);
         hidden.extend(secrets.iter().cloned());
         let hidden = with_joints(text, hidden);

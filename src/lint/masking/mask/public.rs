@@ -168,8 +168,9 @@ impl PublicText {
 /// Whether the match of a secret in this `range` of `text` is a part of the name of an object, such as `db` in the
 /// service `shop_db`. Those names are public, unless they look like a generated password.
 fn is_in_name(text: &str, range: &Range<usize>, kind: TextKind) -> bool {
+    // Widen the match over all characters that a name can have.
     let around = extended(text, range, |it| it.is_ascii_alphanumeric() || b"_-.".contains(&it));
-    // The end of a color code looks like the start of a name.
+    // In colored output such as `ESC[1mshop_db`, that includes the `1m`. Start at the first word after the color code.
     let start = match text[..around.start].strip_suffix("\x1b[") {
         Some(before) => words::ranges(&text[before.len()..range.end])
             .next()

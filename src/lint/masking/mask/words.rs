@@ -73,7 +73,10 @@ fn push_lowercase(out: &mut String, word: &str) {
     }
 }
 
-/// Returns the byte ranges of the words in `text`.
+/// Returns the byte ranges of the words in `text`, which are runs of letters and digits.
+///
+/// An escape sequence such as `\n` or `%20` is no part of a word, so that a secret has the same words however an output
+/// format escapes its punctuation.
 pub(super) fn ranges(text: &str) -> impl Iterator<Item = Range<usize>> {
     let mut at = 0;
     std::iter::from_fn(move || {
@@ -105,6 +108,8 @@ fn closed_hex_end(text: &[u8], from: usize, closer: u8) -> Option<usize> {
 }
 
 /// Returns the length in bytes of the escape sequence at the start of `text`, if there is one.
+///
+/// The calls below pass the offset of the first digit, and then the number of digits or the byte that ends them.
 fn escape_length(text: &[u8]) -> Option<usize> {
     match text {
         // For a terminal: `ESC[`, parameters such as `1;31`, and a letter.

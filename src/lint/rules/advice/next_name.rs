@@ -58,7 +58,8 @@ fn with_next_number(name: &str, exists: &dyn Fn(&str) -> bool) -> String {
     loop {
         number = number.saturating_add(1);
         let next = format!("{stem}{number}");
-        if !exists(&next) || number == u32::MAX {
+        let cannot_count_further = number == u32::MAX;
+        if !exists(&next) || cannot_count_further {
             return next;
         }
     }

@@ -49,36 +49,43 @@ impl RemedyWriter<'_> {
         }
     }
 
-    /// Whether a fix neither moves data nor stops other tasks. The simulation only shows that the waiting tasks get
-    /// nodes.
+    /// Whether a help may offer a `fix` for the pending tasks of `self.service`.
+    ///
+    /// The simulation only shows that those tasks get nodes. Labeling or adding a node can also separate the service
+    /// from its data, or stop other tasks. Any other kind of fix may be offered.
     pub fn is_safe(self, fix: &Fix) -> bool {
         let workload = self.workload(self.service);
         let has_data = workload.node_with_data().is_some();
         match fix {
             Fix::Label { nodes, labels } => {
                 let nodes_of_swarm = &self.plan.cluster.nodes;
+                // Other services may rely on the value that a node already has for such a label.
                 let overwrites = |node: &u32| {
                     labels
                         .iter()
                         .any(|(name, _)| nodes_of_swarm[*node as usize].labels.contains_key(name))
                 };
+                // Among several nodes, the label could go to one that doesn't have the data.
                 let may_move_data = has_data && nodes_of_swarm.len() != 1;
                 if may_move_data || nodes.iter().any(overwrites) {
                     return false;
                 }
 
+                // For a typo such as `disk == sssd`, the constraint needs correcting, and not the node.
                 let is_misspelled = labels.iter().any(|(name, value)| {
                     misspelled_label(name, value, self.plan.cluster).is_some()
                 });
                 !is_misspelled && self.labeling(nodes, labels).losses().is_empty()
             }
             Fix::Nodes { .. } => {
+                // On a new node, a task would lack its data, and a port in host mode would have another address.
                 let is_tied_to_node = has_data || workload.host_port.is_some();
-                // A further replica needs a node of its own anyway. A task that is replaced would leave its data or
-                // its address behind.
+                // That is fine if some replicas run and a further one needs a node of its own, unless a constraint is
+                // meant to keep the service with its data.
                 let lacks_replica =
                     (1..self.service.wanted()).contains(&(self.service.running() as u64));
-                !is_tied_to_node || (lacks_replica && (!has_data || workload.has_several_nodes))
+                let is_pinned_to_data = has_data && !workload.has_several_nodes;
+                !is_tied_to_node || (lacks_replica && !is_pinned_to_data)
             }
             _ => true,
         }

@@ -97,8 +97,10 @@ impl<'a> VariableName<'a> {
         })
     }
 
-    /// Returns the value that each variable has in the resolved name, if that is a number.
+    /// Returns the value of each variable in the name of a config or secret, if that is a number. If `site-${VERSION}`
+    /// is `written`, and `site-7` is the `resolved` name, the result has 7.
     fn numbers(&self) -> Vec<Option<u64>> {
+        // Turn the written name into a pattern with a group for each variable, such as `^site-(.*)$`.
         let mut pattern = "^".to_owned();
         let mut end = 0;
         for used in &self.uses {
@@ -220,6 +222,7 @@ pub fn new_name(change: &Change, diff: &Diff, names: &ObjectNames) -> String {
         None => ObjectRename::of(change, diff, names),
     };
     match rename {
+        // If other stacks may use the same file, a `name` would give them all one object.
         ObjectRename::Key(key) => {
             format!(
                 "give the {word} a new key, such as {}, and keep its `target`",

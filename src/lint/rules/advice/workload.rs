@@ -57,13 +57,14 @@ impl Workload {
     }
 
     /// Describes what the service with this spec could lose if advice moves or restarts it. Directories in
-    /// `shared_paths` are the same on all nodes. A constraint on a name or a label is assumed to leave it one node.
+    /// `shared_paths` are the same on all nodes, so their data moves along.
     pub fn of_spec(spec: &ServiceSpec, shared_paths: &SharedPaths) -> Self {
         let local = node_local_storage(spec, shared_paths);
         let is_local = |mount: &&spec::Mount| {
             local.iter().any(|it| it.trim_end_matches('/') == storage(mount))
         };
         let mut local_mounts = spec.task_template.container_spec.mounts.iter().filter(is_local);
+        // A constraint such as `node.hostname == db1` or `node.labels.db == true` is assumed to match only one node.
         let is_pinned = constraints(spec).iter().any(pins);
 
         Self {

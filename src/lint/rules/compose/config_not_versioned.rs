@@ -108,12 +108,15 @@ fn check_name(
         Some(_) => return,
     };
 
+    // An outdated name, `KEY.HASH`, gets the current hash. Without a swarm to ask, no name counts as taken.
     let old = name.and_then(|it| it.value.rsplit('.').next());
     let hashes = ContentHashes { old, new: hash };
-    let next = name.map(|it| next_name(&it.value, hashes, &|_| false));
-    let example = next.clone().unwrap_or_else(|| format!("{}-${{VERSION}}", object.name.value));
-    let new = next.or_else(|| versioned(&object.name.value, hash?));
-    let patch = new.and_then(|it| set_name(object, &it, stack, context));
+    let refreshed = name.map(|it| next_name(&it.value, hashes, &|_| false));
+    // For an object without a name, the help proposes a variable, and the fix writes `KEY.HASH`.
+    let example =
+        refreshed.clone().unwrap_or_else(|| format!("{}-${{VERSION}}", object.name.value));
+    let name_in_fix = refreshed.or_else(|| versioned(&object.name.value, hash?));
+    let patch = name_in_fix.and_then(|it| set_name(object, &it, stack, context));
     context
         .report(at, message)
         .note("Swarm cannot change the content of a config or secret.")

@@ -55,6 +55,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a config without a `target`, as in `configs: [site]`. Docker mounts it at `/site`, where few programs look.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for config in service.configs.iter().filter(|it| text(it.target.as_ref()).is_empty()) {
         let FieldValue::Known(source) = FieldValue::of(&config.source) else { continue };

@@ -88,15 +88,16 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             REMOVE.into()
         };
         let patch = context.editable_entry_at(node.span()).and_then(|it| it.replace(&unquoted));
-        let place = quoted(text).map_or(node.span(), |it| node.place.part(it.start, it.end));
         let message = format!("the quotes are part of the value of {}", backticked(name));
-        let place = ValueLocation { span: place, ..node.place };
-        // Quotes around a variable stay whatever its value is, unlike those in its default.
+        let span = quoted(text).map_or(node.span(), |it| node.place.part(it.start, it.end));
+        let quoted_part = ValueLocation { span, ..node.place };
+        // A finding at an unknown value is discarded. The quotes in `MODE="${MODE}"` stay whatever that value is, so
+        // point at the opening one. Those in a default, as in `MODE=${MODE:-"fast"}`, might not be used.
         let opening = text
             .split_once('=')
             .and_then(|(_, value)| value.get(..1))
             .filter(|it| ["\"", "'"].contains(it));
-        let place = opening.map_or(place, |it| context.known_part(place, it));
+        let place = opening.map_or(quoted_part, |it| context.known_part(quoted_part, it));
         context.report(place, message).help(help).fix(Patch::risky(patch, REMOVE));
     });
 }

@@ -98,6 +98,7 @@ fn conversion_fix(restart: &YamlCursor) -> Option<Fix> {
     let condition = match word {
         "always" | "unless-stopped" => "any",
         "on-failure" => "on-failure",
+        // Docker sends no policy for `restart: "no"`, so `condition: none` would change what is deployed.
         _ => return None,
     };
 

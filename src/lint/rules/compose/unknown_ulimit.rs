@@ -72,6 +72,8 @@ const KNOWN: &[&str] = &[
     "stack",
 ];
 
+/// Reports a name under `ulimits` that doesn't exist, such as `nofiles`. The deploy doesn't validate it, so it
+/// succeeds, and the nodes then reject every task.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     // The Engine converts the name to upper case, and passes it to the runtime unchecked.
     let is_known = |name: &str| KNOWN.iter().any(|it| it.eq_ignore_ascii_case(name));

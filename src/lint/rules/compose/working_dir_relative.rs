@@ -51,6 +51,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a relative `working_dir`, such as `./app`. The deploy succeeds, and the nodes then reject every task.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(directory) = FieldValue::of(&service.working_dir) else {
         return;

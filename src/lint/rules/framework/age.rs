@@ -50,7 +50,8 @@ impl Age {
 }
 
 impl WhyNew {
-    /// Returns a clause that follows "it is new, because".
+    /// Says why a finding is attributed to a change, as a clause that follows "new, because". The *base* is the version
+    /// of the stack before that change.
     pub fn explanation(self) -> &'static str {
         match self {
             Self::WholeStackCounts => {
@@ -73,7 +74,8 @@ impl WhyNew {
 }
 
 impl WhyExisting {
-    /// Returns a clause that follows "it is not new, because".
+    /// Says why a finding is not attributed to a change, as a clause that follows "not new, because". The *base* is the
+    /// version of the stack before that change.
     pub fn explanation(self) -> &'static str {
         match self {
             Self::NotCompared => "no comparison attributes it to a change",

@@ -123,6 +123,7 @@ impl Assumption {
             finding.fix = None;
         }
         if let Some(note) = self.note(finding.stage.stops) {
+            // This note has its own role, so that the report of the Git hook can find and reword it.
             let is_condition_of_rejection =
                 matches!(self, Self::BaseRuns) && finding.stage.stops == FailureScope::Deploy;
             let role = if is_condition_of_rejection {
@@ -237,18 +238,16 @@ pub fn decide(
     rule: Option<&Rule>,
     configured_level: impl Fn(Severity, Severity) -> Option<Severity>,
 ) -> (Finding, FindingVisibility) {
-    let mut usual_level = rule.map_or(finding.severity, |it| it.severity);
+    // The settings can't raise a finding that is below its usual level, because it is doubtful. The warnings of a rule
+    // with `HasCertainWarnings` are milder but certain, so their own level counts as the usual one.
+    let mut usual_level = match rule {
+        Some(rule) if !rule.has(RuleTag::HasCertainWarnings) => rule.severity,
+        _ => finding.severity,
+    };
     let impact = rule.unwrap_or(&Rule::DEFAULT).impact;
-    // `stops` is what fails if the finding holds: the deploy, the tasks or nothing. The rule can state it for the
-    // finding. Otherwise, it follows from the rule's impact, unless the rule has lowered this finding below its usual
-    // level. That marks a milder case, which stops nothing.
-    let usual_stops =
-        if finding.severity < usual_level { FailureScope::Nothing } else { impact.stops() };
-    let Stated { stops, is_mild_unless_added } = finding.stage;
-    if rule.is_some_and(|it| it.has(RuleTag::HasCertainWarnings)) {
-        usual_level = finding.severity;
-    }
-    let mut finding = finding.with_stage(Decided::stopping(stops.unwrap_or(usual_stops), impact));
+    let stops = what_fails(&finding, rule);
+    let is_mild_unless_added = finding.stage.is_mild_unless_added;
+    let mut finding = finding.with_stage(Decided::stopping(stops, impact));
 
     // Each assumption either limits the level or hides the finding.
     let mut is_hidden = false;
@@ -288,4 +287,14 @@ pub fn decide(
         }
         _ => (finding, FindingVisibility::Hidden),
     }
+}
+
+/// Returns what fails if a finding holds: the deploy, the tasks or nothing. Unless the rule has stated that for this
+/// finding, it follows from the rule's impact. `rule` is `None` for a policy.
+fn what_fails(finding: &Finding<Stated>, rule: Option<&Rule>) -> FailureScope {
+    // A finding that its rule has lowered below the usual level is a milder case.
+    let is_milder_case = rule.is_some_and(|it| finding.severity < it.severity);
+    let impact = rule.unwrap_or(&Rule::DEFAULT).impact;
+    let implied = if is_milder_case { FailureScope::Nothing } else { impact.stops() };
+    finding.stage.stops.unwrap_or(implied)
 }

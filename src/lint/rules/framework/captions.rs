@@ -139,7 +139,7 @@ pub(crate) fn captioned_page(source: &str, reports: &[String]) -> String {
         let diff = if is_diff { block.as_fix(&blocks[..first_fix]) } else { None };
         let shown = diff.or_else(|| block.as_example(earlier, later));
 
-        // A sentence that ends in a colon would now introduce the caption instead of the code.
+        // A sentence that ends in a colon would introduce the caption instead of the code.
         let has_caption = shown.as_ref().is_none_or(|it| !it.starts_with("```"));
         paragraphs.push(match block.introduction.strip_suffix(':') {
             Some(sentence) if has_caption => format!("{sentence}."),

@@ -8,10 +8,10 @@ use crate::rules::framework::finding::Finding;
 
 const CURLY: [char; 6] = ['“', '”', '„', '‘', '’', '‚'];
 
-/// Points an error to the curly quotes that cause it, if there are any. Its own help and fix are dropped, because they
-/// are about a value that is right without these.
+/// Adds an explanation to an error that curly quotes cause, as in `image: “nginx”`. It replaces the error's own help
+/// and drops its fix, because the value is probably right once the quotes are straight.
 ///
-/// The error must cover one of them. For a syntax error (`is_of_syntax`), it is enough that it is between them.
+/// The error's span must include one of the quotes. A syntax error (`is_of_syntax`) can also start between them.
 pub(crate) fn explain(error: &mut Finding, is_of_syntax: bool, sources: &Sources) {
     let source = sources.get(error.span.source);
     let line = source.line_range(source.line_of(error.span.start()));

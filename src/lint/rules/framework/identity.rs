@@ -86,10 +86,12 @@ impl FindingIdentity {
     /// Returns the hashes that recognize a finding about `subject` in a baseline or in another version, so that it
     /// doesn't count as new there. `marked` is the text at its span.
     ///
-    /// The hash `subject` says where the finding is, including the service or the stacks. `content` leaves those out,
-    /// so if `web` is renamed to `app`, a finding about one of its mounts keeps its `content`. `value` tells different
-    /// faults at one key apart, and `privacy` says which hashes must stay out of reports, because they may come from a
-    /// secret. [`step`] adds a text to a hash.
+    /// - `subject` says where the finding is, including the service or the stacks.
+    /// - `content` leaves those out, so that a finding about a mount is still recognized if `web` is renamed to `app`.
+    /// - `value` tells different faults at one key apart.
+    /// - `privacy` says which hashes must stay out of reports, because they may come from a secret.
+    ///
+    /// [`step`] adds a text to a hash.
     pub fn of(subject: &FindingSubject, marked: MarkedText) -> Self {
         // In the password `pa$word`, Docker takes `word` for a variable. The name in a finding about that variable is
         // then a piece of a secret, so none of its hashes may be written out.

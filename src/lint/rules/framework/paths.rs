@@ -304,7 +304,8 @@ impl<'a> Outline<'a> {
                 Value::List(items) => {
                     for item in items {
                         let way = Some(ways.add(way, Step::Item(item, kind)));
-                        // Don't descend into such an item, so that its long form has the same path as its short form.
+                        // Don't descend into a mount, a port, or a `Reference` to a secret or config, so that its long
+                        // form has the same path as its short form.
                         if matches!(kind, Kind::Mount | Kind::Port | Kind::Reference) {
                             add(&mut ways, way, item.span(), Some(item), kind);
                         } else {

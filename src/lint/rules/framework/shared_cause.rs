@@ -24,13 +24,15 @@ pub(crate) struct SharedCause {
     pub message: fn(&str) -> String,
 }
 
-/// Replaces the findings that have the same cause, file and severity with the first of them. The order is kept.
+/// Merges the findings of a rule that share one cause, such as a missing `set -a` that affects many variables, into the
+/// first of them. They must also have the same file and severity. The order is kept.
 pub(super) fn join(findings: Vec<Finding>) -> Vec<Finding> {
     if findings.iter().all(|it| it.shared_cause().is_none()) {
         return findings;
     }
 
     let mut joined = Vec::new();
+    // Each group has the index of its first finding in `joined`, and the later findings.
     let mut groups: IndexMap<_, (usize, Vec<Finding>)> = IndexMap::new();
     for finding in findings {
         if let Some(cause) = finding.shared_cause() {
@@ -76,6 +78,7 @@ impl Finding {
 /// For example, several NFS volumes with `soft` get one message that names them all. `first` takes over the others'
 /// notes, subjects and fixes, and shows their locations until it has `MAX_LABELS` related ones.
 fn absorb(first: &mut Finding, others: Vec<Finding>) {
+    // Keep the original findings, because later steps need them one by one, as to find the one that a change adds.
     first.stage.parts = [&*first].into_iter().chain(&others).cloned().collect();
     let Some(cause) = first.take_shared_cause() else { return };
     let causes = [&cause].into_iter().chain(others.iter().filter_map(Finding::shared_cause));
@@ -89,6 +92,7 @@ fn absorb(first: &mut Finding, others: Vec<Finding>) {
         if !is_shown && first.related.len() < MAX_LABELS {
             first.related.push(Label::new(other.span, ALSO_HERE));
         }
+        // The notes that name an inventory file, such as `nodes.yml`, become one. Other notes are copied.
         let inventories = first.inventory_note().into_iter().chain(other.inventory_note());
         let inventories = InventoryNote::joined(inventories);
         first.set_inventory_note(inventories);

@@ -70,6 +70,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 
     let at = tag.map_or(written.place.span, |it| written.place.part(it.range.start, it.range.end));
+    // With a volume, not just any version will do. `successor` is the image name that has the current ones.
     let data = if service.volumes.is_empty() {
         ""
     } else {

@@ -176,8 +176,8 @@ fn builder_without_update(
     context: &RuleContext,
 ) -> Option<&'static str> {
     let builds = &stack.context.builds;
-    // If the service can run on several nodes, an image from another script is reported because they cannot pull it.
-    // Pushing it solves both problems.
+    // If another script builds the image and the service can run on several nodes, the caller reports instead that
+    // they cannot pull it. Pushing it solves both problems.
     let can_move = || stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes;
     // A service "misses" a build if the image is not pushed, and no command updates the service.
     let builder = if builds.misses(image, &service.name) {
@@ -219,7 +219,8 @@ fn may_differ_per_build(variable: &str, context: &RuleContext) -> bool {
     ];
     const OF_SHELL: [&str; 6] = ["HOME", "LOGNAME", "PATH", "PWD", "SHELL", "USER"];
 
-    // The deploy supplies a value that is not in the repository, as a script does with `NOW=$(date)`.
+    // The deploy supplies a value that is not in the repository, as a script does with `NOW=$(date)`. The
+    // shell's own variables, such as `HOME`, are the same in each run.
     let is_computed =
         context.surroundings.gives_variable(variable) && !OF_SHELL.contains(&variable);
     // A secret stays the same between builds, even with a name such as `DEPLOY_TOKEN`.

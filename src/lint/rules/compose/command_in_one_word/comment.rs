@@ -7,7 +7,10 @@ use crate::rules::framework::finding::Help;
 use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::shared::texts::{self, KeyOrText};
 
+/// Reports a word that starts with `#` in a string such as `command: "serve --color #fff"`. When Docker splits the
+/// string into words, it takes the rest for a comment.
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
+    // For speed, search the raw text before walking the tree.
     if !texts::hold(stack, b'#', context) {
         return;
     }
@@ -17,6 +20,7 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
             return;
         }
 
+        // Whole lines of comments at the end of a longer command are probably meant as comments.
         if let Some(at) = comment_start(text)
             && !ends_in_comments(context.text(node.span()))
         {

@@ -21,6 +21,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
     for (key, words) in [("entrypoint", &service.entrypoint), ("command", &service.command)] {
         let Some([word]) = words.as_deref() else { continue };
         let is_script_for_shell = key == "command" && entrypoint_takes_script;
+        // A string such as `command: '"npm start"'` also gives one word, but has no list to correct.
         if !looks_like_command_line(word) || is_script_for_shell || !is_list_item(word, context) {
             continue;
         }

@@ -42,6 +42,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
                         .or("put the command on one line"),
                 );
         } else if let Some(word) = syntax_without_shell(entrypoint, words) {
+            // `sign` is an operator such as `&&`, or stands for any command substitution. If the word also has an
+            // unknown variable, the finding points at just the operator or the `$(`.
             let sign = if word.value.contains("$(") { "$(…)" } else { word.value.as_str() };
             let place = context.known_part(word.place, sign.trim_suffix("…)"));
             let message = format!(
@@ -57,8 +59,10 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
     }
 }
 
-/// Says how to let a shell read the `sign`. A `command` of `sh -c` would only be more arguments for an entrypoint that is
-/// the application itself, so that has to move into the script.
+/// Returns the help for shell syntax such as `&&` (the `sign`) in a command that no shell reads.
+///
+/// The simple repair is to wrap the command in `sh -c`. That fails if the entrypoint is the application itself, which
+/// would get `sh -c` as arguments. The script must then replace the entrypoint, and start the application.
 fn shell_help(service: &Service, sign: &str) -> Help {
     if lacks_shell(service) {
         return format!(
@@ -68,7 +72,7 @@ fn shell_help(service: &Service, sign: &str) -> Help {
         .into();
     }
 
-    // After `exec`, the rest of a script does not run.
+    // Leave out `exec` for an operator such as `&&`, because the rest of the script would not run after it.
     let exec = if OPERATORS.contains(&sign) { "" } else { "exec " };
     let in_entrypoint = |entrypoint: &str| {
         Help::from(format!(
@@ -78,12 +82,14 @@ fn shell_help(service: &Service, sign: &str) -> Help {
     let in_place = Help::from("run the command with a shell: `[sh, -c, \"COMMAND\"]`");
 
     if service.command.is_none() {
+        // The syntax is in `entrypoint`, which can start the shell itself.
         in_place
     } else if service.entrypoint.as_ref().is_some_and(|it| !it.is_empty()) {
         in_entrypoint("ENTRYPOINT")
     } else if let Some(entrypoint) = image_entrypoint(service) {
         in_entrypoint(&entrypoint)
     } else if lacks_program(service) {
+        // A `command` that starts with an option or a word such as `serve` suggests that the image has an entrypoint.
         in_entrypoint("ENTRYPOINT")
             .provided("the image has `sh`")
             .with_cost(CostRole::Consequence, "`docker image inspect` shows the entrypoint")
@@ -91,6 +97,7 @@ fn shell_help(service: &Service, sign: &str) -> Help {
         // The entrypoint of an official image runs any program that it gets.
         in_place
     } else {
+        // We can't tell whether the image has an entrypoint, so offer both repairs.
         let with_entrypoint =
             in_entrypoint("ENTRYPOINT").provided("`docker image inspect` shows an entrypoint");
         in_place.provided("the image has no entrypoint").or(with_entrypoint)

@@ -30,23 +30,23 @@ pub(super) fn check(problem: &StackProblem, context: &mut RuleContext) {
         _ => return,
     };
 
-    // There are three reasons why nothing may be lost. `is_default`: the value is empty, zero or false. `is_harmless`:
-    // that, or the service works the same without the key, as with `expose`. `is_replaced`: the key would matter, but
-    // another setting does its job, as a mount at `/dev/shm` does for `shm_size`. All three make the finding info, but
-    // the fix only removes a harmless key.
     let value = context.readonly_entry_at(problem.span).map(|it| it.node());
+    // An empty, zero or false value asks for nothing.
     let is_default = value.is_some_and(is_default);
+    // The service works the same without a key such as `expose`. Only then may the fix remove it.
     let is_harmless = is_default || value.is_some_and(|it| is_harmless(key, it));
+    // The key would matter, but another setting does its job, as a mount at `/dev/shm` does for `shm_size`.
     let is_replaced =
         context.readonly_entry_at(problem.span).is_some_and(|it| is_replaced(key, &it));
+
     let has_only_security_options = |test: fn(&str) -> bool| {
         key == "security_opt" && value.is_some_and(|it| all_options(it, test))
     };
     // An option such as `seccomp:unconfined` only turns a protection off, so ignoring it exposes nothing.
-    let is_minor = is_harmless || is_replaced || has_only_security_options(is_unconfined);
-    // Ignoring `no-new-privileges` (`hardens`) does lose a protection, so it isn't minor. But if the stack evidently
-    // runs as it is written (`is_established`), the finding is info, except in the change that adds the option.
-    let is_dispensable = context.is_established()
+    let loses_nothing = is_harmless || is_replaced || has_only_security_options(is_unconfined);
+    // Ignoring `no-new-privileges` (`hardens`) does lose a protection. A stack that is already deployed
+    // (`is_established`) evidently runs without it, so only the change that adds the option gets a warning.
+    let is_tolerated = context.is_established()
         && has_only_security_options(|it| hardens(it) || is_unconfined(it));
 
     // The help says how to get the key's effect in a swarm. `None` falls back to removing the key, which is all that is
@@ -66,8 +66,8 @@ pub(super) fn check(problem: &StackProblem, context: &mut RuleContext) {
 
     let finding = context
         .draft()
-        .downgrade_if(is_minor, Severity::Info)
-        .mild_unless_added_if(is_dispensable)
+        .downgrade_if(loses_nothing, Severity::Info)
+        .mild_unless_added_if(is_tolerated)
         .report(problem, format!("Swarm ignores {}", backticked(key)));
     finding.help(help).fix(fix);
 }

@@ -32,10 +32,10 @@ pub(super) fn check(problem: &StackProblem, context: &mut RuleContext) {
             .and_then(YamlCursor::up)
             .is_some_and(|service| restarts(service.node()) || starts_later(service.node()));
     let is_harmless = is_default || needs_no_order;
-    let is_minor = is_harmless || entry.as_ref().is_some_and(|it| is_replaced(key, it));
+    let loses_nothing = is_harmless || entry.as_ref().is_some_and(|it| is_replaced(key, it));
     // If the repository already deploys the stack (`is_established`), it evidently runs without the order. The finding
     // is then only info, except in the change that adds the key.
-    let is_dispensable = key == "depends_on" && context.is_established();
+    let is_tolerated = key == "depends_on" && context.is_established();
 
     // Removing a key that the service needs would only hide that Swarm ignores it.
     let fix = match context.editable_entry_at(problem.span) {
@@ -44,7 +44,7 @@ pub(super) fn check(problem: &StackProblem, context: &mut RuleContext) {
                 .map(Fix::without_effect)
         }
         // Swarm does support a mount of type `tmpfs` under `volumes`, so this key can be converted instead.
-        Some(site) if key == "tmpfs" && !is_minor => {
+        Some(site) if key == "tmpfs" && !loses_nothing => {
             Patch::risky(tmpfs::replace_tmpfs(&site), "move the `tmpfs` mounts to `volumes`")
         }
         _ => None,
@@ -62,8 +62,8 @@ pub(super) fn check(problem: &StackProblem, context: &mut RuleContext) {
 
     let finding = context
         .draft()
-        .downgrade_if(is_minor, Severity::Info)
-        .mild_unless_added_if(is_dispensable)
+        .downgrade_if(loses_nothing, Severity::Info)
+        .mild_unless_added_if(is_tolerated)
         .report(problem, format!("Swarm ignores {}", backticked(key)));
     finding.note("Docker prints no warning about this key.").help(help).fix(fix);
 }

@@ -16,7 +16,8 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports the definitions in a section of the later file that lack keys of the earlier one.
+/// Reports a definition in a top-level `section`, such as `volumes`, that a later stack file repeats without some of
+/// its keys. Docker replaces the whole definition, so a key such as `driver_opts` is lost.
 fn check_section(section: &str, earlier_file: &Node, later_file: &Node, context: &mut RuleContext) {
     let Some(earlier_section) = earlier_file.get(section) else { return };
     for later in entries(later_file, &[section]) {

@@ -22,7 +22,8 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports ports that are replaced by a port with the same number and a different protocol.
+/// Reports a port that is lost when Docker merges the `earlier` and `later` definitions of a service into `service`.
+/// The merge keeps one port for each published number, so `53:53/udp` replaces `53:53/tcp`.
 fn ports(service: &Service, earlier: &Node, later: &Node, context: &mut RuleContext) {
     let kept: FxHashSet<Span> = service.ports.iter().map(|it| it.place.span).collect();
     let before = items(earlier, "ports");

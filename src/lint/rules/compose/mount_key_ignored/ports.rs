@@ -22,7 +22,9 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
     }
 }
 
-/// Reports a `word` that is not `known`. `becomes` says how Swarm then publishes the port.
+/// Reports the `protocol` or `mode` of a port if it is none of the `known` words, as in `protocol: upd`.
+///
+/// Swarm then uses the default, which `becomes` describes for the message, such as "for TCP".
 fn check_word(word: Option<&Text>, known: &[&str], becomes: &str, context: &mut RuleContext) {
     let FieldValue::Known(word) = FieldValue::of(word) else { return };
     let lower = word.value.to_lowercase();

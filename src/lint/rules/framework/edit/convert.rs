@@ -129,7 +129,8 @@ impl YamlCursor<'_> {
 
     /// Moves the only entry of a mapping up one level with its comments, and writes `yaml` in place of the mapping.
     ///
-    /// For example, `external:` with `name: x` below it becomes `external: true`, followed by `name: x`.
+    /// For example, `external:` with `name: x` below it becomes `external: true`, followed by `name: x`. Returns `None`
+    /// if the mapping has other entries, or if the value has several lines.
     pub(crate) fn hoist(&self, yaml: &str) -> Option<Patch> {
         let parent = self.up()?;
         let key = self.key()?;
@@ -137,6 +138,7 @@ impl YamlCursor<'_> {
             return None;
         }
 
+        // `external: {name: x}` is replaced as a whole, so give up if that would lose a comment between the braces.
         if self.is_in_flow() {
             let value = YamlFragment::Inline(self.as_written().to_owned());
             let collapsed = parent.collapse(yaml).filter(|_| !parent.as_written().contains('#'))?;
@@ -145,6 +147,7 @@ impl YamlCursor<'_> {
 
         let parent_key = parent.key()?.span;
         let colon_end = self.colon_end(parent_key)?;
+        // The key must not exist one level up, and `yaml` needs the place after the parent's colon.
         let is_taken = parent.container()?.get(&key.text).is_some();
         if is_taken || !layout::is_rest_of_line_blank(self.text, colon_end) {
             return None;
@@ -155,6 +158,7 @@ impl YamlCursor<'_> {
         let below = layout::next_line(self.text, colon_end);
         let lines = layout::lines_below(self.text, below, self.written().end(), column);
 
+        // Remove one level of indentation from the entry and its comments.
         let indent = " ".repeat(step);
         let moved = self.text.get(lines.clone())?.split_inclusive('\n');
         let moved: String = moved.map(|it| it.strip_prefix(&indent).unwrap_or(it)).collect();

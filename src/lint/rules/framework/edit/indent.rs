@@ -53,8 +53,8 @@ impl YamlCursor<'_> {
         before.bytes().all(|it| it == b' ').then_some(before.len())
     }
 
-    /// Returns the offsets of the lines with content, from `start` to the end of the entry whose key is at `last_key`.
-    /// The keys are in this `column`.
+    /// Returns the offsets of the non-blank lines of consecutive YAML entries, whose keys are in this `column`. They
+    /// reach from the offset `start` to the end of the entry whose key is at the offset `last_key`.
     fn lines_of_entries(&self, mut start: usize, last_key: usize, column: usize) -> Vec<usize> {
         let mut lines = Vec::new();
         while start < self.text.len() {
@@ -65,6 +65,7 @@ impl YamlCursor<'_> {
             if is_inside && !content.is_empty() {
                 lines.push(start);
             } else if !content.is_empty() && !content.starts_with('#') {
+                // Only real content ends the last entry, since a comment inside it can have any indentation.
                 break;
             }
             start = layout::next_line(self.text, start);

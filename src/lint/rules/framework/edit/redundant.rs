@@ -57,11 +57,12 @@ impl YamlCursor<'_> {
         Some(Patch::edit(removed, "").changing(key))
     }
 
-    /// Removes the other entry whose key is at `repeat`, if it has the same value as this one. The
-    /// tree does not contain that entry, so it is read from the text.
+    /// Removes a duplicate of this entry, such as a second `image: nginx` in one service, if it has the same value.
+    /// `repeat` is the span of its key. The tree does not contain the duplicate, so it is read from the text.
     pub(crate) fn remove_identical_repeat(&self, repeat: Span) -> Option<Patch> {
         let key = self.key()?;
-        // What a later repeat adds has been joined to this value, and would be lost.
+        // The parser merges the content of a later duplicate into the first entry. If a part of this value is written
+        // after `repeat`, it comes from there, and would be lost.
         let mut own_entries = self.node().as_map().into_iter().flat_map(|it| &it.entries);
         let is_joined = |span: Span, via: Option<Span>| {
             key.span < repeat && via.unwrap_or(span).start() > repeat.start()
@@ -87,6 +88,7 @@ impl YamlCursor<'_> {
             // An entry with an alias, such as `logging: *logging`, cannot be parsed alone.
             text.trim() == own_text
         };
+        // An alias elsewhere could need an anchor in the duplicate.
         (is_identical && entry.anchors.is_empty()).then(|| Patch::edit(lines, "").changing(repeat))
     }
 
@@ -99,7 +101,10 @@ impl YamlCursor<'_> {
         is_whole_entry.then(|| Patch::edit(removed, "").changing(repeat))
     }
 
-    /// Returns the lines of the block entry with this key, judging by their indentation.
+    /// Returns the span of the whole lines of the YAML entry with this `key`, judging only by their indentation. Blank
+    /// lines, and comments that are no deeper than the key, count only if more of the entry follows them.
+    ///
+    /// Returns `None` if the key doesn't start its line, as in `- target: 80`.
     fn entry_lines(&self, key: Span) -> Option<Span> {
         let start = layout::line_start(self.text, key.start());
         let (column, _) = layout::line(self.text, start);

@@ -13,11 +13,12 @@ use crate::rules::framework::edit::{Patch, YamlCursor, layout};
 const OWN_KEY_DEPTH: usize = 3;
 
 impl YamlCursor<'_> {
-    /// Removes the entry or item. Parents that would become empty are removed too, up to and
-    /// including the service's own keys.
+    /// Returns a patch that removes this YAML entry or list item. Parents that would become empty are removed too, as
+    /// `deploy` is with its only key `replicas`.
     pub fn remove(&self) -> Option<Patch> {
         let container = self.container()?;
         let is_only_child = match &container.value {
+            // `entries` includes those from a merge key (`<<`), which keep the mapping from becoming empty.
             Value::Map(map) => map.entries.len() == 1 && own_entries(container).len() == 1,
             Value::List(items) => items.len() == 1,
             _ => return None,
@@ -25,6 +26,8 @@ impl YamlCursor<'_> {
 
         let patch = if is_only_child {
             let holder = self.up()?;
+            // Remove the parent only if it is a setting such as `deploy`. A list item stays, and so does a service or a
+            // volume, which has a meaning even if it is empty.
             if holder.depth() >= OWN_KEY_DEPTH && holder.key().is_some() {
                 return holder.remove();
             }
@@ -35,6 +38,7 @@ impl YamlCursor<'_> {
             Patch::edit(self.block_part()?, "")
         };
 
+        // Record which part of the tree may change: the key, or the whole list of an item.
         let changed = self.key().map_or(container.span(), |it| it.span);
         Some(patch.changing(changed))
     }

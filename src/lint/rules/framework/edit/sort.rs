@@ -52,7 +52,8 @@ impl YamlCursor<'_> {
         Some(Patch { edits: vec![edit], changes: Vec::new() })
     }
 
-    /// Returns the block of each entry, or `None` unless all start in one column and have lines of their own.
+    /// Returns the whole lines of each entry of a mapping, with its comments, so that sorting can move them as a block.
+    /// Returns `None` unless all entries start in one column and have lines of their own.
     fn blocks<'e>(&self, entries: &'e [Entry]) -> Option<Vec<Block<'e>>> {
         let column = layout::before(self.text, entries.first()?.key.span.start()).len();
         let mut blocks: Vec<Block> = Vec::with_capacity(entries.len());

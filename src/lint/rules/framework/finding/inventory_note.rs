@@ -56,6 +56,8 @@ impl InventoryNote {
 }
 
 impl fmt::Display for InventoryNote {
+    /// Words the note that names the inventory files, such as `nodes.yml`, on which a finding rests. It tells the user
+    /// how to update them, because the finding would otherwise stay after they have changed the swarm.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let paths: IndexSet<_> = self.files.iter().map(|it| &it.path).collect();
         let paths = Vec::from_iter(paths);
@@ -63,6 +65,7 @@ impl fmt::Display for InventoryNote {
             if paths.len() == 1 { ("the swarm", "that file") } else { ("a swarm", "its file") };
         write!(f, "This is according to {}. After you change {swarm}, ", join_abbreviated(&paths))?;
 
+        // List the commands only if each file has one and there are at most `NAMED`. Otherwise, give one as an example.
         let commands: Vec<_> =
             self.files.iter().filter_map(|it| it.command.as_ref()).take(NAMED).collect();
         match commands.len() {

@@ -98,6 +98,7 @@ impl Finding {
                 subject,
                 file,
                 range: self.span.range(),
+                // Stacks that fill a shared line with different values have different findings.
                 values: self.stage.values,
             },
             conflict,

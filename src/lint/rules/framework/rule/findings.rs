@@ -254,7 +254,7 @@ impl<'a> RuleContext<'a> {
         overrides: FindingOverrides,
     ) -> &mut Finding<Stated> {
         // A rule lists at most `MOST` findings, and the rest are only counted. Applying that limit sorts them, so
-        // it waits until there are twice as many.
+        // it waits until there are twice as many. Once the rule `is_full`, it can skip the work of building fixes.
         if self.out.listed.len() - self.before >= 2 * MOST {
             self.out.settle(self.before);
             self.is_full |= self.out.listed.len() - self.before >= MOST;
@@ -271,10 +271,12 @@ impl<'a> RuleContext<'a> {
         finding.add_facts(overrides.facts);
         finding.stage =
             Stated { stops: overrides.stops, is_mild_unless_added: overrides.is_mild_unless_added };
+        // These are what an ignore comment must name to accept a change, such as `17` for a new major version.
         finding.acceptance = Acceptance::Keys(overrides.losses);
         finding.origin = overrides.origin.unwrap_or(self.origin);
         finding.service = self.service.map(str::to_owned);
 
+        // Stacks that share a file can lack different external objects. The name keeps their findings apart.
         if let Some(StackProblemDetails::ExternalMissing { name, .. }) =
             self.problem.map(|it| &it.fact)
         {

@@ -53,14 +53,16 @@ pub(super) fn add_docker_notes(problem: &StackProblem, finding: &mut Finding<Sta
     ) {
         finding.add_note(NoteRole::Detail, "It might create networks first.".to_owned());
     }
-    if let Some(error) = error(problem) {
+    if let Some(error) = quotable_error(problem) {
         finding.quote_docker(error);
     }
 }
 
-/// Returns Docker's error, or `None` if it might repeat a secret: an interpolated value, a line of
-/// an env file, or a value that could not be converted.
-fn error(problem: &StackProblem) -> Option<Sentence> {
+/// Returns the error that Docker prints for a `problem`, shortened to one line for a note.
+///
+/// Returns `None` if it might repeat a secret: an interpolated value, a line of an env file, or a value that could not
+/// be converted.
+fn quotable_error(problem: &StackProblem) -> Option<Sentence> {
     match problem.fact {
         StackProblemDetails::Interpolation { .. }
         | StackProblemDetails::Cast { .. }
@@ -73,7 +75,7 @@ fn error(problem: &StackProblem) -> Option<Sentence> {
         _ if problem.is_told_with_others() => None,
         _ => {
             let error = problem.answer()?.in_one_line();
-            // The start of a manager's error only names the protocol.
+            // In a manager's `rpc error: code = … desc = REASON`, only the reason tells the user anything.
             let error =
                 Sentence::new(error.split_once(" desc = ").map_or(&*error, |(_, reason)| reason))
                     .shortened();
