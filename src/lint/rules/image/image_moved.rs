@@ -97,7 +97,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports an image of [`WITHDRAWN`], even if its tag is unknown. A mirror might still have a copy.
+/// Reports an image of [`WITHDRAWN`], such as `minio/minio`, even if its tag is unknown. The same image under the name
+/// of a mirror isn't reported, since the mirror might still have a copy.
 fn check_withdrawn(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(written) = &service.image else { return };
     let name = written.value.split([':', '@']).next().unwrap_or_default();
@@ -105,10 +106,12 @@ fn check_withdrawn(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
     let Some((_, fork)) = WITHDRAWN.iter().find(|(withdrawn, _)| *withdrawn == name) else {
         return;
     };
+    // The image is available after all if the repository builds it, or if a lookup in the registry has found it.
     if is_built(service, stack) || stack.images.facts(service).is_some_and(ImageFacts::exists) {
         return;
     }
 
+    // The fork has other names for some programs, which matters if the service's command starts one of them.
     let mut renamed = program_for_image(fork).into_iter().flat_map(|it| &it.renamed_programs);
     let new_start =
         renamed.find(|(old, _)| direct_start(service, old).is_some()).map(|(old, new)| {
@@ -117,6 +120,7 @@ fn check_withdrawn(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
     let mut use_fork =
         Help::from(format!("use a version of the maintained fork {}", backticked(fork)))
             .and_maybe(new_start);
+    // An old release of MinIO may have stored its data in a format that the fork can't read.
     let settings = command_line(service).chain(known_env_value(service, "MINIO_VOLUMES"));
     if OldDrive::of(written, settings.map(|it| it.as_str())).is_some() {
         let cost = "it cannot read a drive in the format from before October 2022, so migrate the objects with \

@@ -51,10 +51,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a tag that moves with each release, because it has no version (`stable`) or only a major one (`17`).
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some((written, image)) = parsed_image_reference(service) else { return };
     let Some(tag) = &image.tag else { return };
-    // `image-latest-tag` already reports `latest`.
+    // A digest pins the image, and `image-latest-tag` already reports `latest`.
     if image.digest.is_some() || tag.text == "latest" {
         return;
     }
@@ -63,6 +64,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let is_distribution = |it: &str| DISTRIBUTIONS.iter().any(|name| it.starts_with(name));
     // Tags without a version include channels (`stable`), variants (`slim`) and branches (`main`).
     let has_version = tag.text.split('-').any(|it| has_digit(it) && !is_distribution(it));
+    // A longer number, such as `20250301`, is probably a date or a build.
     let is_major = tag.text.bytes().all(|it| it.is_ascii_digit()) && tag.text.len() <= 2;
 
     if !has_version || is_major {

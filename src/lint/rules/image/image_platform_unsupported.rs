@@ -96,13 +96,14 @@ struct Mismatch<'a> {
 /// Reports an image that can't run on nodes which the service may use, such as an `amd64` image on an ARM node.
 fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(mismatch) = mismatch(service, deployment) else { return };
-    // `is_total` means that no eligible node fits, and `is_avoided` that Swarm knows the image's platforms and skips
-    // the unfit nodes. A partial mismatch isn't reported if the tasks may stay off those nodes, either for that reason
-    // or through a constraint with an unknown value. Nor is a service without tasks.
     let Mismatch { facts, platforms, is_total, is_avoided } = mismatch;
-    let may_be_avoided = is_avoided || has_unknown_constraint(service);
-    let may_use_other_nodes = may_be_avoided && !is_total;
-    if may_use_other_nodes || known_replica_count(service) == Some(0) {
+    // Unless no eligible node fits (`is_total`), the tasks may all run on those that do. Swarm sees to that if it knows
+    // the image's platforms (`is_avoided`), and so may a constraint with an unknown value.
+    if !is_total && (is_avoided || has_unknown_constraint(service)) {
+        return;
+    }
+    // Without replicas, no node has to run the image.
+    if known_replica_count(service) == Some(0) {
         return;
     }
 

@@ -74,9 +74,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some((written, image)) = parsed_image_reference(service) else { return };
 
     let name = || backticked(&image.familiar_name());
-    // With `None`, it is unknown whether the deploy has the flag. `is_likely` keeps the finding a warning, and needs
-    // both a deploy that is known to lack the flag and an image that is probably private. Otherwise, it is info.
+    // It can be unknown whether the deploy has the flag (`None`). The finding is then only info.
     let lacks_flag = deploy.with_registry_auth == Some(false);
+    // `is_likely` makes it a warning: the deploy lacks the flag, and the image is probably private.
     let (message, is_likely) = match stack.images.facts(service).map(|it| it.access) {
         Some(Access::Private) => (
             format!("{} is private, so nodes can pull it only with credentials", name()),
@@ -100,8 +100,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             let message = format!(
                 "the deploy logs in to {registry}, but the nodes will not get the credentials"
             );
-            // That evidence is too weak for a warning in two cases. Other images were looked up (`deploy.images`), but
-            // this one was skipped for an unknown variable. Or its registry mostly has public images (`PUBLIC`).
+            // A login is too weak for a warning if the registry mostly has public images (`PUBLIC`). It is also too
+            // weak if images are looked up (`deploy.images`), and an unknown variable has prevented that for this one:
+            // with the real value, it might turn out to be public.
             let was_skipped = stack.is_unknown(written.span()) && !deploy.images.is_empty();
             (message, !was_skipped && !PUBLIC.contains(&image.domain.as_str()))
         }

@@ -57,6 +57,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an image that matches none of the patterns in this rule's `allow` setting. Without patterns, any image is
+/// fine.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if !context.has_allowed() {
         return;
@@ -64,6 +66,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
 
     let Some(image) = resolved_image_text(service) else { return };
     let name = full_name(&image.value);
+    // A pattern can match either form of the name: `docker.io/library/nginx` or `nginx`.
     if context.allows(&name) || context.allows(image_repository_name(&image.value)) {
         return;
     }

@@ -111,14 +111,14 @@ fn check_default_pool(deployment: &StackOnCluster, context: &mut RuleContext) {
         return;
     }
 
-    // Swarm gives `10.0.0.0/24` to the ingress network, and the next subnets to the overlay networks, one each.
-    // `first..=last` are the values of N in `10.0.N.0/24` that it is expected to assign. They start at 1 if the
-    // inventory has the ingress network's subnet, which then needs no guess.
+    // Swarm gives `10.0.0.0/24` to the ingress network, and the next subnets to the overlay networks, one each. So it
+    // uses `10.0.N.0/24` for each N in `first..=last`.
     let ingress = cluster.networks.iter().flatten().find(|it| it.name.value == "ingress");
+    // If the inventory has the ingress network's real subnet, there is no need to guess that it has N = 0.
     let first = usize::from(ingress.is_some_and(|it| it.subnet.is_some()));
+    // A network with a subnet of its own takes none from the pool.
     let with_own_subnet =
         deployment.stack.networks.iter().filter(|it| !it.subnets.is_empty()).count();
-    // A network with a subnet of its own takes none from the pool.
     let last = deployment.all.networks.len().saturating_sub(with_own_subnet);
 
     let addresses = NodeAddresses::of(cluster);

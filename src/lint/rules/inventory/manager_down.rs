@@ -64,6 +64,7 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let all = quorum.managers.len();
     let here = quorum.reachable.len();
     let managers = managers(deployment.cluster).into_iter();
+    // Docker reports a manager's reachability and its node's status separately, so either can show the failure.
     for manager in managers.filter(|it| !it.is_reachable() || it.state.value == NodeStatus::Down) {
         context
             .draft()

@@ -124,6 +124,7 @@ fn report_between_nodes(
     let nodes = &cluster.nodes;
     let name = &nodes[node as usize].name;
     let ports: Vec<_> = rows.iter().map(|it| it.ports.to_string()).collect();
+    // Instead of listing all other nodes, say "the other nodes". A single one is always named.
     let others = if from.len() > 1 && from.len() + 1 == nodes.len() {
         "the other nodes".to_owned()
     } else {
@@ -150,6 +151,7 @@ fn report_between_nodes(
             "allow the same in the inventory, with `from: cluster`".to_owned(),
         ],
     );
+    // Findings about the same ports can share one block in the report, although their helps name different nodes.
     finding.help(help.of_kind(ports.join(", ")));
 }
 
@@ -221,6 +223,8 @@ fn closed_port<'a>(
     Some(ClosedPort { ports, nodes, is_everywhere })
 }
 
+/// Reports a published port that firewalls close to clients. That is an error if they do so on all nodes that listen on
+/// it (`is_everywhere`).
 fn report_published(
     service: &Named<Service>,
     closed: &ClosedPort,
@@ -246,6 +250,7 @@ fn report_published(
     );
     finding.help(Help::from(open).or(alternative));
 
+    // These firewalls keep clients out, so any rule that opens the port is one for nodes, such as `from: cluster`.
     if closed.nodes.iter().flat_map(|node| &node.firewall).any(|firewall| firewall.opens(ports)) {
         finding.note("The port is open only to nodes of the swarm.");
     }

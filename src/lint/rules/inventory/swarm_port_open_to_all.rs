@@ -108,16 +108,14 @@ fn check_public_rule(rule: &Allow, internal_ports: &[Ports], context: &mut RuleC
             format!("{list} {are} open to everyone")
         };
 
-        // `doubt` only applies to a rule without `from`. The nodes need Swarm's ports among themselves, so such a rule
-        // may well be private (`Possible`, info). No node needs the Docker API of another (`Likely`, a warning).
-        let docker_api = Ports::Of(Transport::Tcp, 2375..=2375);
-        let doubt =
-            if ports.value.covers(&docker_api) { Assumption::Likely } else { Assumption::Possible };
-        let is_only_unknown = lacks_source && doubt == Assumption::Possible;
+        // The nodes need Swarm's ports among themselves, so a rule for those without `from` may well be private
+        // (`Possible`, info). No node needs the Docker API of another (`Likely`, a warning).
+        let has_docker_api = ports.value.covers(&Ports::Of(Transport::Tcp, 2375..=2375));
+        let doubt = if has_docker_api { Assumption::Likely } else { Assumption::Possible };
         let mut draft = context.draft().assuming_if(lacks_source, doubt);
-        if is_only_unknown {
-            // An inventory that uses `open_ports` has this for every port of every node. The same key combines them
-            // into one finding.
+        if lacks_source && !has_docker_api {
+            // An inventory that uses `open_ports` has this for every port of every node. All these findings get the
+            // same empty key, which combines them into one.
             draft = draft.caused_by(SharedCause {
                 key: String::new(),
                 affected: list,

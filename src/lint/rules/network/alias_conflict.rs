@@ -334,8 +334,8 @@ fn report_shared_name(
         backticked(network)
     );
 
-    // The conflict is best shown at the call. So use the subject of the caller's finding (`claim`), and give that
-    // finding precedence with `on_other_side`.
+    // The caller's stack reports this conflict too, at the call, which shows it best. With the same subject (`claim`)
+    // and `on_other_side`, this finding gives way to that one if a report has both.
     let finding = if let Some((call, target)) = call.as_ref().zip(target) {
         let caller_name = backticked(&call.caller.full_name());
         let finding = context
@@ -358,6 +358,7 @@ fn report_shared_name(
     }
     finding.service = Some(service.name.value.clone());
 
+    // An alias that no known service calls can simply be removed.
     let advice = if call.is_none() && is_alias {
         "keep this alias in only one stack; callers of the others then need full names"
     } else {

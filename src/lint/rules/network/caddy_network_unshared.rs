@@ -141,22 +141,23 @@ impl ShortName<'_> {
     }
 }
 
-/// Returns the entries of Caddy's `CADDY_INGRESS_NETWORKS` that it won't find, because they have a network's key in the
-/// stack file (`edge`) instead of its name in the swarm (`shop_edge`).
+/// Returns the entries of Caddy's `CADDY_INGRESS_NETWORKS` or `--ingress-networks` that it won't find, because they
+/// have a network's key in the stack file (`edge`) instead of its name in the swarm (`shop_edge`).
 fn short_names<'a>(proxy: PeerService, stack: &'a Stack) -> Vec<ShortName<'a>> {
     let declared = stack.networks.iter().map(|it| it.name.as_str()).chain([DEFAULT_NETWORK]);
     let shared: Vec<_> = declared.filter(|it| proxy.is_on(it, stack)).collect();
 
     let short_name = |written: String| {
         let is_found = shared.iter().any(|key| is_called(key, &written, stack));
-        // Skip a correct name, and one that is not among the keys in the proxy's own `networks`.
+        // Caddy finds a full name. A wrong name is only a short one if it is a key in the proxy's own `networks`.
         if is_found || !proxy.service().is_on_network(&written) {
             return None;
         }
-        // Find the key that `stack` has for this network. If the proxy is in another stack, this one refers to the
-        // network by its full name, which ends in the proxy's key.
+        // Find the key that `stack` has for this network.
         let key = shared.iter().find(|key| match (proxy, swarm_name(key, stack)) {
             (PeerService::Own(_), _) => **key == written,
+            // The proxy's key belongs to another stack. This one knows the network only by its full name, such as
+            // `proxy_edge`, so that name has to be known.
             (PeerService::Neighbor(_), SwarmName::Exact(name)) => has_key(name, &written),
             (PeerService::Neighbor(_), _) => false,
         })?;

@@ -54,6 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a reverse proxy with a port in the routing mesh, which replaces each client's address with its own.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     if recognized_image(service).is_none_or(|it| it.product.kind != Kind::Proxy) {
         return;

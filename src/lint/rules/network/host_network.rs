@@ -54,6 +54,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a service on the node's own network, which a stack file declares as an external network named `host`.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for attached in &service.networks {
         let Some(network) = network(stack, &attached.name.value) else { continue };

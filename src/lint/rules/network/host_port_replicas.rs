@@ -61,10 +61,14 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a service that has several replicas and a port in host mode, but only one node. A node can give that port to
+/// just one task, so the others stay pending.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(count) = known_replica_count(service).filter(|it| *it > 1) else { return };
     let Some(port) = service.ports.iter().find_map(host_port) else { return };
 
+    // A constraint such as `node.hostname == edge-1` makes the single node certain (`has_one_node`). Otherwise, it is a
+    // guess about a swarm without an inventory, and the finding says that it assumes so.
     let is_confined = has_one_node(service) || stack.context.nodes.probably_confine(service);
     if is_confined && let FieldValue::Known(at) = service.replicas() {
         // On another node, a replica would start without the data.

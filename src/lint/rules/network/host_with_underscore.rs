@@ -61,15 +61,20 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an address such as `http://shop_api:8080` if a program at either end rejects the `_` in its host. A *strict
+/// client*, such as MinIO, rejects it in its own settings, and a *strict server*, such as Tomcat, in the `Host` header
+/// of a request.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    let is_strict =
+    let is_strict_client =
         resolved_image_text(service).is_some_and(|it| has_role(&it.value, Role::StrictClient));
     for call in context.calls_of(service).iter().filter(|it| it.host.contains('_')) {
+        // Text that only looks like an address, and has no port either, is probably something else.
         if call.is_guess && call.port.is_none() {
             continue;
         }
 
-        // A proxy sends the host of its client's request.
+        // Only HTTP has a `Host` header. An address in a config file is taken to be a proxy's, which sends the host of
+        // its client's request instead.
         let sends_host = call.file.is_none() && matches!(&*call.scheme, "" | "http" | "https");
         let callee = call.target().and_then(|it| it.service.find(stack));
         let server = callee.filter(|server| {
@@ -77,7 +82,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
                 && resolved_image_text(server)
                     .is_some_and(|it| has_role(&it.value, Role::StrictServer))
         });
-        let Some(refuser) = is_strict.then_some(service).or(server) else { continue };
+        let Some(refuser) = is_strict_client.then_some(service).or(server) else { continue };
 
         let name = backticked_name(refuser);
         let host = backticked(&call.host);

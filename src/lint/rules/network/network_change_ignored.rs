@@ -62,6 +62,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a change to the settings of an existing network. `docker stack deploy` creates networks, but never updates
+/// them.
 fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     for change in
         diff.changes().filter(|it| it.object == Object::Network && it.outcome == Outcome::Ignored)

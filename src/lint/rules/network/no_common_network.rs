@@ -118,6 +118,7 @@ fn report(
 /// Returns the help that puts the calling `service` and its `target` on one network. The network of a proxy comes
 /// last, because the services of other stacks can reach whatever is on it.
 fn help(service: &Named<Service>, call: &ServiceCall, target: &CallTarget, stack: &Stack) -> Help {
+    // The help can only name networks of a service in this stack. `choices` are those on which it has the called name.
     let called = stack.service(&target.service.service).filter(|_| !target.is_in_other_stack);
     let choices = called.map_or_default(|it| networks_with_name(it, call, target));
     let Some(called) = called.filter(|_| !choices.is_empty()) else {
@@ -129,11 +130,14 @@ fn help(service: &Named<Service>, call: &ServiceCall, target: &CallTarget, stack
     if !private.is_empty() {
         return join(service, private, stack);
     }
-    // An alias exists only on its own network.
+    // The called service only has the name on a proxy's networks. An alias exists nowhere else, so the caller must join
+    // one of them.
     if target.name == NameKind::Alias {
         return join(service, of_proxy, stack);
     }
 
+    // A service's own name works on any network, so prefer a private one of the caller, or a new one. Names don't
+    // resolve on `host`.
     let mut of_caller = attached_network_keys(service);
     of_caller.retain(|it| *it != "host" && !is_proxy_network(it, stack));
     let first = if of_caller.is_empty() {

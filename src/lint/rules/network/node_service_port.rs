@@ -79,17 +79,17 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             continue;
         };
 
-        // A warning needs the routing mesh, which publishes the port on every node. Port 22 over TCP then either locks
-        // users out of SSH or breaks the service, depending on the version. Port 53 is a warning if the node keeps its
-        // port, because it then publishes none of the service's ports. The rest is info.
+        // Only a harmful port is a warning. That needs the routing mesh, which publishes the port on every node.
         let is_ingress = !FieldValue::of(&port.mode).may_be(|it| it == "host");
         let is_harmful = match *number {
+            // This either locks users out of SSH or breaks the service, depending on the version.
             SSH_PORT => is_ingress && is_tcp(port),
+            // A node that keeps its port publishes none of the service's ports.
             DNS_PORT => is_ingress && node_keeps_port == Some(true),
             _ => false,
         };
-        // A harmful port that the mesh takes from the node must be 22, since 53 is only harmful if the node keeps it.
-        let message = if is_harmful && node_keeps_port == Some(false) {
+        let blocks_ssh = *number == SSH_PORT && is_harmful && node_keeps_port == Some(false);
+        let message = if blocks_ssh {
             "publishing port 22 will block SSH access to every node".to_owned()
         } else {
             format!("port {number} is usually used by {program} of the node")

@@ -85,6 +85,8 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports a routed service on several networks, if neither its labels nor the provider's options say which one
 /// Traefik should use. Labels or options that are partly unknown (`is_open`) might say so.
 fn check(stack: &Stack, context: &mut RuleContext) {
+    // An option such as `--providers.swarm.network=public` chooses the network for all services. Unknown options only
+    // count as that if some provider is in sight. Otherwise, `knows_provider` below weakens the finding.
     let may_have_default = |proxy: &TraefikProxy| {
         let providers = proxy.options.below("providers");
         let may_have_more_options = proxy.is_open && !providers.is_empty();
@@ -102,14 +104,14 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             continue;
         };
         let Some(first_router) = labels.router() else { continue };
-        let may_name_network = labels.setting("network").is_some() || labels.is_open;
-        let has_unshared_network = || {
-            attached_network_keys(service).len() > 1
-                && !is_reachable_on_all_networks(service, stack)
-        };
-        if may_name_network
-            || (!has_unshared_network() && !is_on_ingress_without_traefik(service, stack))
-        {
+        if labels.setting("network").is_some() || labels.is_open {
+            continue;
+        }
+        // A wrong choice needs a network that Traefik isn't on. That is one of the service's own, or `ingress`, which a
+        // port in the routing mesh adds.
+        let has_unshared_network = attached_network_keys(service).len() > 1
+            && !is_reachable_on_all_networks(service, stack);
+        if !has_unshared_network && !is_on_ingress_without_traefik(service, stack) {
             continue;
         }
 
@@ -122,7 +124,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             .assuming_if(!knows_provider, Assumption::Possible)
             .report(first_router.name_at.place, message);
         finding.service = Some(service.name.value.clone());
-        if !has_unshared_network() {
+        if !has_unshared_network {
             let note = "Its published port puts it on the `ingress` network, without Traefik.";
             finding.essential_note(note.to_owned());
         }

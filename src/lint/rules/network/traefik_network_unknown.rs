@@ -126,8 +126,8 @@ fn help(service: &Service, wanted: &str, keys: &[&str], stack: &Stack) -> String
 ///
 /// The name is in a label of `service`, or in an option if `service` runs Traefik itself.
 fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
-    // A port in the routing mesh adds the network `ingress`.
-    let has_one = |service: &Service| {
+    // A port in the routing mesh adds a second network, `ingress`.
+    let has_one_network = |service: &Service| {
         attached_network_keys(service).len() == 1
             && service.ports.iter().all(|it| text(it.mode.as_ref()) == "host")
     };
@@ -141,7 +141,7 @@ fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
             .iter()
             .filter(|&other| has_router(other) && !is_traefik(other))
             .peekable();
-        return routed.peek().is_some() && routed.all(|it| has_one(it));
+        return routed.peek().is_some() && routed.all(|it| has_one_network(it));
     }
 
     let proxies = PeerService::find(stack, ProxyKind::Traefik);
@@ -152,5 +152,5 @@ fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
     } else {
         proxies.iter().any(|it| it.may_be_on(key, stack))
     };
-    has_one(service) && is_shared
+    has_one_network(service) && is_shared
 }

@@ -96,27 +96,14 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 ///
 /// A Traefik with the Docker provider is reported if any `deploy.labels` for Traefik are in sight. One with neither
 /// provider may be meant to serve just its files, so it is only reported if the finding is certain.
-///
-/// The caller has already ruled out that a proxy in the routing table's `views` reads the labels of services.
 fn check_proxy(proxy: &TraefikProxy, stack: &Stack, context: &mut RuleContext) {
-    // Look for ignored labels. `label` is one in this stack, on a service that has none on its containers, where the
-    // Docker provider would read them. `tie` is the best evidence that another stack with routes runs in the same
-    // swarm.
+    // Look for an ignored label in this stack. A service that also has labels on its containers doesn't count, since
+    // the Docker provider reads those.
     let mut services = stack.services.iter().filter(|it| !has_container_labels(it));
     let label = services.find_map(|it| labels_of(it, stack)?.place());
+    // This is the best evidence that another stack with routes runs in the same swarm, if there is any.
     let tie = closest_routed_stack(stack);
-
-    // An error needs more than a label: a route to a service's tasks, in this stack or in one that certainly shares the
-    // swarm. `SameSwarmEvidence::Named`, the weakest evidence, only suggests that.
-    let serves_other_stack = tie > Some(SameSwarmEvidence::Named);
-    let has_routed_service = serves_other_stack
-        || stack.services.iter().any(|it| is_routed(it) && labels_of(it, stack).is_some());
-    // The routes might still work through options that we don't see, through a key-value store to which a program
-    // copies the labels, or through a proxy outside the `views` that reads services.
-    let is_certain = has_routed_service
-        && proxy.is_known()
-        && !has_store(proxy)
-        && !traefik_routing_table(stack).proxies().any(TraefikProxy::may_read_services);
+    let is_certain = surely_loses_route(proxy, tie, stack);
 
     let first_option = proxy.options.child("providers").or(proxy.options.children.first());
     let (node, message) = match (proxy.container_provider(), first_option) {
@@ -143,6 +130,21 @@ fn check_proxy(proxy: &TraefikProxy, stack: &Stack, context: &mut RuleContext) {
     if let Some(label) = label {
         finding.related(label.span, "Traefik ignores this label");
     }
+}
+
+/// Whether some route certainly fails because the Traefik `proxy` ignores `deploy.labels`. `tie` is the best evidence
+/// that another stack with routes runs in the same swarm.
+fn surely_loses_route(proxy: &TraefikProxy, tie: Option<SameSwarmEvidence>, stack: &Stack) -> bool {
+    // There must be a route to a service's tasks, in this stack or in one that certainly shares the swarm. `Named`, the
+    // weakest evidence, only suggests that.
+    let has_routed_service = tie > Some(SameSwarmEvidence::Named)
+        || stack.services.iter().any(|it| is_routed(it) && labels_of(it, stack).is_some());
+    // The route might still work through options that we don't see, through a key-value store to which a program copies
+    // the labels, or through another Traefik that reads services.
+    has_routed_service
+        && proxy.is_known()
+        && !has_store(proxy)
+        && !traefik_routing_table(stack).proxies().any(TraefikProxy::may_read_services)
 }
 
 fn has_container_labels(service: &Service) -> bool {
@@ -173,6 +175,8 @@ fn has_store(proxy: &TraefikProxy) -> bool {
     })
 }
 
+/// Says how to make a Traefik read the labels of services. Traefik 2 does that with an option of its Docker provider,
+/// and Traefik 3 with a provider of its own. If the version is unknown, the help names both.
 fn help(proxy: &TraefikProxy) -> String {
     let option = match proxy.version.major() {
         Some(2) => proxy.option("providers.docker.swarmMode", "true"),

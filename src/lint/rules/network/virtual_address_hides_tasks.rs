@@ -186,22 +186,26 @@ fn follows_tasks(call: &ServiceCall) -> bool {
     matches!(&*call.setting, "dynamic" | "names" | "resolve" | "server-template")
 }
 
-/// Reports sticky sessions of a service that tells Traefik to use its virtual address.
+/// Reports a service that has sticky sessions, but also the label `lbswarm=true`. That label makes Traefik connect to
+/// the virtual IP address, so it can't choose the task.
 fn check_labels(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    // A single task gets all requests anyway, and with `endpoint_mode: dnsrr` there is no virtual IP address.
     if !has_several_tasks(service, stack) || may_skip_virtual_ip(service) {
         return;
     }
     let Some(labels) = labels_of(service, stack) else { return };
-    let Some(switch) = labels.virtual_address() else { return };
+    let Some(lbswarm) = labels.virtual_address() else { return };
 
+    // Any label with a value at or below `loadbalancer.sticky`, such as `sticky.cookie.name=id`, asks for sticky
+    // sessions.
     let mut sections = labels.balancers().filter_map(|it| it.node.get("loadbalancer.sticky"));
-    let is_on = |it: &TraefikNode| it.text().is_some();
-    let Some(sticky) = sections.find(|it| it.all().into_iter().any(is_on)) else { return };
+    let has_value = |it: &TraefikNode| it.text().is_some();
+    let Some(sticky) = sections.find(|it| it.all().into_iter().any(has_value)) else { return };
 
     let message =
         format!("Traefik cannot keep a client on one task of {}", backticked_name(service));
     context
-        .report(switch.name_at.place, message)
+        .report(lbswarm.name_at.place, message)
         .related(sticky.name_at.place.span, "the sticky sessions")
         .help("remove this label, so that Traefik connects to the tasks");
 }

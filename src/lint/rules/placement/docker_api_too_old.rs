@@ -111,11 +111,13 @@ impl Request {
             && (!api.is_default || !may_be_set())
         {
             let version = Version::read(&api.version)?;
+            // Without a way to reach Docker, as for a Traefik that only reads files, the program sends no request.
             if !uses_docker(service, stack) {
                 return None;
             }
 
-            // `before` is the first release without this fixed version.
+            // `before` is the first release without this fixed version. If there is none, suggest 1.44, the oldest
+            // version of the API that every Docker 29 accepts.
             let help = match &api.before {
                 Some(release) => update_help(&known, release),
                 None => format!("set `{VARIABLE}` to `1.44`, which needs Docker 25"),

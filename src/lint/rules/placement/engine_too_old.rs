@@ -126,7 +126,8 @@ fn check_fields(service: &Named<Service>, deployment: &StackOnCluster, context: 
     let Some(spec) = deployment.spec(service) else { return };
     for field in newer::used(spec) {
         let mut nodes = nodes_matching_constraints(service, deployment.cluster);
-        // An unknown constraint may keep the tasks on the newer nodes.
+        // If only some of the nodes are too old, a constraint with an unknown value may keep the tasks off them. Then
+        // only the managers are checked.
         if has_unknown_constraint(service)
             && nodes_older_than(nodes.iter().copied(), field.since()).len() < nodes.len()
         {
@@ -153,6 +154,7 @@ fn check_fields(service: &Named<Service>, deployment: &StackOnCluster, context: 
             )),
         );
 
+        // A manager that can also run the service is in `older` twice, so remove the named node again.
         let others = older.iter().skip(1).map(|(other, _)| other.name.as_str());
         let others: Vec<_> = others.filter(|it| *it != node.name.as_str()).collect();
         if !others.is_empty() {

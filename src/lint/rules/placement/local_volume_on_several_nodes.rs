@@ -80,7 +80,8 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
         return;
     }
 
-    // Caches and proxies can create their files again.
+    // Prefer the data directory of a known program to any other writable volume. That of a cache or a proxy gets no
+    // such weight, since they can create their files again.
     let known = recognized_image(service)
         .filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
     let known_data_mount = known.and_then(|it| data_mount(service, &it));
@@ -89,6 +90,7 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     let Some(volume) = mounts.find_map(|it| local_volume(it, deployment.stack)) else { return };
 
     let nodes = nodes_matching_constraints(service, deployment.cluster);
+    // A constraint that is unknown or invalid may be meant to pin the service.
     if nodes.len() < 2 || has_unread_constraint(service) {
         return;
     }

@@ -83,13 +83,15 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
         for moved in &failure.moves {
             // This is the scheduler's error for a task that stays pending.
             let Some(message) = moved.outcome.message() else { continue };
-            // A service that is limited to one task per node is not expected to move.
+            // A task that `max_replicas_per_node` keeps off the other nodes is not expected to move.
             if moved.is_limited || !reported.insert(moved.service) {
                 continue;
             }
 
-            // Only the services of this stack have a key. One that is pinned to a node isn't meant to move either.
+            // Only the services of this stack have a key.
             let Some(key) = plan.services[moved.service].key else { continue };
+            // A service that is pinned to a node isn't meant to move either. If an unknown variable decides its size or
+            // its nodes, the simulation is only a guess.
             let service = deployment
                 .stack
                 .service(key)

@@ -69,7 +69,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(image) = resolved_image_text(service) else { return };
     let mut sources = service.volumes.iter().filter_map(bind_source);
     // Mounts of the node's state or logs count. The Docker socket doesn't, because a central collector mounts it too,
-    // to discover services.
+    // to discover services. For a program that ships logs, the socket and other likely paths of logs do count
+    // (`may_read_logs`).
     let reads_node = node_mounts(service).any(|it| !it.ends_with("/docker.sock"))
         || sources.any(|source| LOGS.iter().any(|it| path_contains(it, source)))
         || (has_role(image, Role::LogShipper) && may_read_logs(service, stack));

@@ -164,17 +164,15 @@ fn fewest_addresses(network: &str, stack: &Stack) -> Addresses {
     needs
 }
 
-/// Reports the networks whose subnet has too few IP addresses for their tasks, services and nodes. A task without an
-/// address never starts.
-///
-/// That includes the extra addresses for the tasks that an update replaces.
+/// Reports the networks whose subnet has too few IP addresses for their tasks, services and nodes, or for the extra
+/// tasks of an update. A task without an address never starts.
 fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let Some(usage) = context.simulation.map(SimulationView::addresses) else { return };
     let StackOnCluster { stack, specs, cluster, .. } = *deployment;
 
     for mut network in usage.around(specs.services.values(), specs, cluster) {
-        // A script or another stack may create an external network. Otherwise, `network.size` stays Docker's default,
-        // and the finding says that it assumes so.
+        // The size of an external network can come from the script or the other stack that creates it. If neither is
+        // known, `network.size` stays Docker's default, and the finding says that it assumes so.
         let known_size = if network.has_unknown_subnet(specs) {
             size_in_scripts(&network.name, stack).or_else(|| size_in_neighbor(&network, stack))
         } else {
@@ -191,6 +189,10 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
+/// Reports a network with too few IP addresses. `is_assumed` says that its size is only Docker's default.
+///
+/// A network `is_exhausted` if it is too small even without an update. The finding is milder if only the `surge`
+/// doesn't fit, which is the number of extra addresses that an update needs.
 fn report_shortage(
     network: &Addresses,
     is_assumed: bool,

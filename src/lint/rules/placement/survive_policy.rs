@@ -108,15 +108,16 @@ fn report(
         let Some(failure) = plan.failures.get(*failure) else { continue };
         for moved in &failure.moves {
             let Some(why) = describe_harm(moved, failure) else { continue };
-            // A task of another stack can be reported at a service of this one that needs it, or that takes its room.
             if reported.contains(&moved.service) {
                 continue;
             }
+            // A task of another stack can be reported at a service of this one that needs it, or that takes its room.
             let dependent = dependent_service(moved, plan, model, deployment);
             let Some(service) = dependent.or_else(|| responsible_service(moved, plan, deployment))
             else {
                 continue;
             };
+            // With a value such as `replicas: ${COUNT}`, the simulated tasks are only a guess.
             if has_unknown_count(service) || !reported.insert(moved.service) {
                 continue;
             }

@@ -150,22 +150,14 @@ fn report(
     let only_waits = scheduled.spec.mode.is_job() && has_placed_task;
     // Docker deploys services in a random order, so a note says whether the simulation has tried all orders.
     let coverage = context.simulation.and_then(|it| it.search().coverage());
-    // A change is not blamed for a shortage that the stack already had. `running` is the old side of the comparison: a
-    // real swarm, or else a simulation of the earlier stack files.
-    //
-    // Suppose that only one of `web` and `api` fits, both before and after the change. The two simulations may leave
-    // different services pending, which would look like a new problem. So with earlier files, the stack's total
-    // decides: the shortage is old if it had pending tasks, and their number doesn't grow (`keeps_pending_count`).
-    let is_compared_with_files =
-        deployment.cluster.running.as_ref().is_some_and(|it| !it.is_real_swarm());
-    let is_old_shortage = is_compared_with_files
-        && context.simulation.is_some_and(SimulationView::keeps_pending_count);
+    let is_old_shortage = had_shortage_before(deployment, context);
+    // If a service that has left the stack files still holds a host port, the best help is to remove it.
     let help = help_with_leftover(&holders, deployment, context).unwrap_or_else(|| {
         tried_help(Shortage::Now, service, deployment, context).unwrap_or_else(|| blame.help.into())
     });
     let finding = context
         .draft()
-        // This marks the finding as one that any deploy would have, so that it doesn't count as new.
+        // A change is not blamed for a shortage that the stack already had, so the finding doesn't count as new.
         .of_every_restart_if(is_old_shortage)
         .downgrade_if(only_waits, Severity::Info)
         .with_caveat(coverage.filter(|_| !only_waits).map(tried_orders))
@@ -185,6 +177,17 @@ fn report(
     let docker_error = docker_error.unwrap_or_else(|| "no suitable node".into());
     finding.help(help);
     context.quote_docker(docker_error);
+}
+
+/// Whether the earlier stack files already left tasks pending, and the change doesn't add to their number.
+///
+/// Suppose that only one of `web` and `api` fits, both before and after the change. The two simulations may leave
+/// different services pending, which would look like a new problem. So the total for the stack decides. A real swarm
+/// as the old side shows which tasks run, and doesn't need this.
+fn had_shortage_before(deployment: &StackOnCluster, context: &RuleContext) -> bool {
+    let is_compared_with_files =
+        deployment.cluster.running.as_ref().is_some_and(|it| !it.is_real_swarm());
+    is_compared_with_files && context.simulation.is_some_and(SimulationView::keeps_pending_count)
 }
 
 /// Says how many tasks of a service are pending.

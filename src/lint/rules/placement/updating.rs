@@ -96,10 +96,12 @@ fn find_dead_end<'a>(
     if scheduled.pending() > 0 || scheduled.spec.mode.is_job() {
         return None;
     }
-    // There is nothing to simulate if the additional task has room (`!is_blocked`). Nor is there if the service has an
-    // obstacle, which has nothing to do with updates. Either another rule reports it, as for a constraint that no node
-    // meets, or the service's nodes are unknown, as for a constraint that can't be parsed.
-    if !is_blocked(schedule, scheduled) || first_obstacle(service, deployment).is_some() {
+    // There is nothing to simulate if the additional task has room.
+    if !is_blocked(schedule, scheduled) {
+        return None;
+    }
+    // An obstacle, such as a constraint that no node meets or that can't be parsed, has nothing to do with updates.
+    if first_obstacle(service, deployment).is_some() {
         return None;
     }
     // With a service of unknown size or place, the free room on the nodes is only a guess.

@@ -126,19 +126,7 @@ impl<'a> Server<'a> {
 
         let items: Vec<_> =
             container.command.iter().chain(&container.args).map(String::as_str).collect();
-        let words = server_arguments(&items)?;
-        // Turn the arguments into lines of a config file: `--save 60 1` becomes `save 60 1`.
-        let mut options: Vec<Vec<String>> = Vec::new();
-        for word in &words {
-            match (word.strip_prefix("--"), options.last_mut()) {
-                (Some(option), _) => {
-                    options.push(option.split_whitespace().map(str::to_owned).collect());
-                }
-                (None, Some(option)) => option.push(word.clone()),
-                // An argument before the options is the config file, whatever its name.
-                (None, None) => options.push(vec![INCLUDE.to_owned(), word.clone()]),
-            }
-        }
+        let options = arguments_as_settings(&server_arguments(&items)?);
         let has_config = options.iter().any(|it| included_path(it).is_some());
         let has_unknown_word = items.iter().any(|it| it.contains(['$', '`']));
         let settings = with_included_files(options, files, MAX_INCLUDE_DEPTH);
@@ -207,6 +195,22 @@ impl<'a> Server<'a> {
             release => format!("{} {release}", self.image.title()),
         }
     }
+}
+
+/// Turns the arguments of the server into lines of a config file: `--save 60 1` becomes `save 60 1`.
+fn arguments_as_settings(words: &[String]) -> Vec<Vec<String>> {
+    let mut options: Vec<Vec<String>> = Vec::new();
+    for word in words {
+        match (word.strip_prefix("--"), options.last_mut()) {
+            (Some(option), _) => {
+                options.push(option.split_whitespace().map(str::to_owned).collect());
+            }
+            (None, Some(option)) => option.push(word.clone()),
+            // An argument before the options is the config file, whatever its name.
+            (None, None) => options.push(vec![INCLUDE.to_owned(), word.clone()]),
+        }
+    }
+    options
 }
 
 /// Returns the path that a `setting` includes, if it is an `include`.

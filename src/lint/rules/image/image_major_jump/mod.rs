@@ -325,6 +325,7 @@ fn report<'f>(
         (Some(step), None) => {
             format!("deploy {product} {step} first, and let it upgrade the data").into()
         }
+        // This is a step back, which needs no dump as long as the data still has the older format.
         (None, Some(command)) if *may_work => Help::from(DUMP).provided(&format!(
             "{product} {was} has created the data, or has upgraded it with `{command}`"
         )),

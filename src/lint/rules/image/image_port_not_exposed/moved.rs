@@ -132,6 +132,7 @@ impl<'a> StackComparison<'a> {
             update.into_iter().flat_map(|it| incoming::to_service(self.stack, it.service));
         let from_outside: Vec<_> = from_outside.filter(|it| only_server(it) == Some(id)).collect();
         let calls: Vec<_> = calls.iter().copied().chain(&from_outside).collect();
+        // Take one caller at a time, because each has its own earlier version to compare with.
         for calls in calls.chunk_by(|one, other| one.caller == other.caller) {
             let mismatches = self.mismatches_of_caller(calls, &ports);
             lost.extend(mismatches.into_iter().map(|it| connection(it, Some(&calls[0].caller))));
@@ -215,24 +216,20 @@ impl<'a> StackComparison<'a> {
             matches!(listener.source, ListenerSource::Setting(_) | ListenerSource::Config { .. });
         let stock = StockServer::of(server, self.stack);
         let is_in_settings = settings_mention(server, stock.as_ref(), port_use.port);
+        // A well-known program can have further ports, or settings that open them without naming the number.
         if stock.is_some_and(|it| self.may_open_other_port(&it, mismatch, server, update)) {
             return true;
         }
 
         let Some(update) = update else {
-            // The files of another stack are not read.
+            // The files of another stack are not read, so any mount may replace a port that is only a default or a
+            // guess.
             let has_mounts = !server.configs.is_empty() || !server.volumes.is_empty();
             return is_in_settings || (has_mounts && !is_stated);
         };
 
         let mut files = self.mounted_files.get(&server.name.value).into_iter().flatten();
         let is_mentioned = is_in_settings || files.any(|it| has_number(it, port_use.port));
-        let exposes = |port: u32| {
-            self.stack
-                .images
-                .config(server)
-                .is_some_and(|image| image.tcp_ports().any(|exposed| exposed == port))
-        };
         // A custom build or an unknown variable can replace the image's default port.
         let is_default_doubtful = listener.source == ListenerSource::Default
             && (is_built(server, self.stack) || has_unknown_variable(server));
@@ -246,11 +243,16 @@ impl<'a> StackComparison<'a> {
         if mismatch.moved_side() == MovedSide::Listener {
             return is_outside_port(mismatch);
         }
-        // The connection has moved. A different image may serve its new port, and so may one that exposes it, unless a
-        // setting replaces the exposed port: with `EXPOSE 80` and `PORT=8080`, port 80 is closed.
-        is_mentioned
-            || update.replaces_image()
-            || (exposes(port_use.port) && (!is_stated || exposes(*old_port)))
+        // The connection has moved. A setting that mentions its new port may open it, and so may a different image.
+        if is_mentioned || update.replaces_image() {
+            return true;
+        }
+        // So may an image that exposes it, unless a setting replaces that port: with `EXPOSE 80` and `PORT=8080`, port
+        // 80 is closed.
+        let Some(image) = self.stack.images.config(server) else { return false };
+        let exposes = |port: u32| image.tcp_ports().any(|it| it == port);
+        let replaces_exposed_port = is_stated && !exposes(*old_port);
+        exposes(port_use.port) && !replaces_exposed_port
     }
 
     /// Whether a `server` with a well-known image (`stock`) may listen on the port that a `mismatch` connects to,
@@ -271,7 +273,8 @@ impl<'a> StackComparison<'a> {
             return false;
         }
 
-        // Any other port is closed only if all settings that could open it have been read.
+        // Any other port is closed only if all settings that could open it have been read. The mounted files were read
+        // if the known port comes from one of them, or if `mounted_files` has their texts.
         let is_from_config = matches!(source, ListenerSource::Config { .. });
         let has_mounted_files =
             || self.mounted_files.get(&server.name.value).is_some_and(|it| !it.is_empty());

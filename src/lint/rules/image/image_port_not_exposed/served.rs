@@ -41,7 +41,8 @@ fn advice(server: &Service, program: &Program, port: u32) -> String {
     format!("{advice}; the image ignores {}{}", backticked(&ignored.name), own.unwrap_or_default())
 }
 
-/// Checks the routes and the published ports of a service.
+/// Reports a Traefik label or a published port that leads to a port on which the service's program doesn't listen, such
+/// as `80:8081` for `postgres`. That is only known for the public image of a well-known program (`stock`).
 pub(super) fn check_own(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(program) = stock(service, stack).map(|it| it.program()) else { return };
     let name = backticked_name(service);
@@ -55,6 +56,8 @@ pub(super) fn check_own(service: &Named<Service>, stack: &Stack, context: &mut R
             .at_least(Severity::Warning);
     }
 
+    // A spare published port does no harm. It is only reported if clients have no other way in: no route, and no other
+    // published port that works.
     if routed.is_empty()
         && let Some(target) = dead_target(service, program)
     {

@@ -25,13 +25,14 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
     }
 
     let proxies = proxies(stack);
+    // The labels work if a proxy is taken to run on each node of the service, as a global one without constraints does.
     if proxies.iter().any(|it| shares_node(it.service(), service, stack)) {
         return;
     }
 
     let patch = labels_to_deploy(context, service, is_label);
-    // The same constraints can mean the same node, so the finding is then only info. That also applies if no proxy is
-    // in sight, since it is unknown where it runs.
+    // Equal constraints that don't name one node, such as `node.role == manager`, may still leave only one. The finding
+    // is then only info, as it is if no proxy is in sight.
     let may_share_node = |proxy: &Service| {
         !constraints(proxy).is_empty() && constraints(proxy) == constraints(service)
     };

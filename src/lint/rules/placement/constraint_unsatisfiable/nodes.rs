@@ -195,6 +195,7 @@ fn add_notes(finding: &mut Finding<Stated>, service: &Service, culprit: &Culprit
             (_, false) => "they do not accept new tasks",
         };
         let note = format!("The constraints match {names}, but {obstacle}.");
+        // A node that is down is the real cause of the pending tasks, so even compact reports name it.
         if culprit.are_down {
             finding.essential_note(note);
         } else {
@@ -227,7 +228,10 @@ fn patch(culprit: &Culprit, written: &str, meant: &str, context: &RuleContext) -
     }
 }
 
-/// Returns the misspelled value or label of a constraint, and the one that is meant. The nodes have `values` for its key.
+/// Looks for a typo in a constraint that no node matches. Returns the misspelled value or label name, and the one that
+/// is meant, such as `("sssd", "ssd")` for `node.labels.disk == sssd`.
+///
+/// `values` are those that the nodes have for the constraint's key.
 fn correction<'a>(
     parsed: &ParsedConstraint<'a>,
     values: &'a BTreeSet<String>,
@@ -235,6 +239,7 @@ fn correction<'a>(
 ) -> Option<(&'a str, &'a str)> {
     let value = parsed.constraint.value.text.as_str();
     match &parsed.constraint.key {
+        // A typo after `!=` would exclude no node, so it can't be the cause.
         _ if parsed.constraint.operator != Operator::Equal => None,
         Key::NodeLabel(name) => {
             let (meant_name, meant_value) = misspelled_label(name, value, cluster)?;
@@ -293,7 +298,8 @@ fn advice(
     }
 }
 
-/// Returns the command that makes the drained or paused nodes of a service active, if its tasks then run.
+/// Returns the `docker node update` command that makes the drained or paused nodes of a service active. Returns `None`
+/// unless the simulation has found that as a remedy for the service's pending tasks.
 fn activation(
     service: &Named<Service>,
     deployment: &StackOnCluster,
@@ -356,7 +362,8 @@ fn labeling(
     tried_labeling(label, shared_paths, context).unwrap_or(general).into()
 }
 
-/// Returns the help that gives a `label` to enough nodes for the service that needs the most.
+/// Returns the help that adds a `label` to specific nodes, which the simulation has found to work. If several services
+/// need the label, it takes the remedy with the most nodes.
 fn tried_labeling(
     label: &(String, String),
     shared_paths: &SharedPaths,
@@ -367,6 +374,7 @@ fn tried_labeling(
         .pending
         .iter()
         .flat_map(|pending| pending.remedies.iter().map(|it| (pending.service, it)));
+    // `leaves` is the number of tasks that would still be pending, so only complete remedies count.
     let labelings = remedies.filter_map(|(service, remedy)| match &remedy.fix {
         Fix::Label { nodes, labels } if remedy.leaves == 0 && labels.contains(label) => {
             Some((nodes.len(), service, &remedy.fix))

@@ -10,6 +10,7 @@ use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 use crate::rules::placement::constraint_unsatisfiable::report_value;
 
+/// Reports a constraint such as `node.role == master`. The only roles are `manager` and `worker`.
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for parsed in parsed_constraints(service) {
         let value = &parsed.constraint.value;
@@ -18,7 +19,8 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
         }
 
         let message = format!("no node has the role {}", backticked(&value.text));
-        // `!= manager` would exclude more nodes than the leader, and all of a swarm without workers.
+        // `!= leader` must not be corrected to `!= manager`. That would exclude more nodes than the leader, and all of
+        // a swarm without workers.
         if parsed.constraint.operator == Operator::NotEqual
             && value.text.eq_ignore_ascii_case("leader")
         {
@@ -29,6 +31,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
 
         let means_manager = ["master", "leader", "managers"].contains(&value.text.as_str());
         let role = ["manager", "worker"].into_iter().find(|role| near(&value.text, role));
+        // A value that comes from a variable can't be corrected in the stack file.
         let patch = match role {
             Some(role) if !parsed.text.place.is_interpolated() => {
                 Patch::part(parsed.text.place, &value.range, role)

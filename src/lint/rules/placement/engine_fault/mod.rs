@@ -143,6 +143,10 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
+/// Reports a known bug of Docker at the `place` where the stack uses the affected feature.
+///
+/// `nodes` have the bug, and must not be empty. `peer` ends the message with an unaffected node if the bug only occurs
+/// between different versions, and is empty otherwise.
 fn report(
     fault: &EngineFault,
     place: ValueLocation,
@@ -150,6 +154,7 @@ fn report(
     peer: &str,
     context: &mut RuleContext,
 ) {
+    // Only a rejected network name fails the deploy itself. The other bugs show later.
     let is_refusal = matches!(fault.feature, AffectedFeature::NetworkName(_));
     let finding = context
         .draft()
