@@ -116,11 +116,13 @@ fn check_lost_names(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
         let Some(name) = names.iter().find(|it| it.breaks(call, stack, diff.running)) else {
             continue;
         };
+        // `loss` says why the name goes away. There is none if that is only due to an error in the stack file.
         let Some(loss) = Loss::of(name, diff, stack) else { continue };
 
         let host = backticked(&call.host);
         let caller = backticked(&call.caller.full_name());
         let message = format!("{caller} still calls {host}{}, but {}", origin(call), loss.clause);
+        // If the whole service leaves the stack, `of_removed` records that as the cause of the finding.
         let is_kept = diff.specs.services.values().any(|it| it.name == name.service);
         let draft = context
             .draft()

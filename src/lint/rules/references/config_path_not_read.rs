@@ -98,7 +98,8 @@ fn check_default_target(service: &Named<Service>, stack: &Stack, context: &mut R
     }
     let Some(image) = resolved_image_text(service) else { return };
     let Some(usual_location) = config_location(&image.value) else { return };
-    // A file that the program does read can name the others.
+    // The configs may be read after all: another of the user's files, a setting, or an image whose name has an unknown
+    // variable can point to them.
     if has_other_files(service, stack)
         || is_unknown(image, stack)
         || may_name_config(service, stack)
@@ -110,7 +111,8 @@ fn check_default_target(service: &Named<Service>, stack: &Stack, context: &mut R
     for source in sources.filter(|it| !is_unknown(it, stack)) {
         let target = format!("/{}", source.value);
         let is_defined = stack.configs.iter().any(|it| it.name.value == source.value);
-        // The main check of this rule reports the paths for which `unread` has a more specific reason.
+        // An undeclared config has its own error. The main check of this rule reports the paths for which `unread` has
+        // a more specific reason.
         if !is_defined || unread(&image.value, &target).is_some() {
             continue;
         }
@@ -254,6 +256,7 @@ fn moved(reference: &FileReference, target: &str, context: &RuleContext) -> Opti
     }
 }
 
+/// Reports that the image doesn't read the file at `target`. `reason` is what it would need in order to read it.
 fn report<'f>(
     at: ValueLocation,
     target: &str,

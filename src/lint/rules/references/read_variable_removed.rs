@@ -157,6 +157,7 @@ fn is_optional(name: &str, script: &str) -> bool {
     is_tested || fallbacks.iter().any(|it| script.contains(it))
 }
 
+/// Reports that a `part` of a service, its health check or its command, reads the removed variable `name`.
 fn report(
     part: &str,
     place: ValueLocation,

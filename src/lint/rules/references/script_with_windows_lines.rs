@@ -73,6 +73,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a config whose file has CRLF line endings, if the container runs it as a script.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for reference in &service.configs {
         let source = reference.source.as_ref().map_or("", |it| &it.value);

@@ -57,8 +57,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the entries of `depends_on` and `links` that name a service which the stack doesn't have.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for entry in known_items(service.depends_on.iter().chain(&service.links)) {
+        // A link can have an alias, as in `db:database`.
         let name = entry.value.split(':').next().unwrap_or_default();
         if name.is_empty() || stack.service(name).is_some() {
             continue;

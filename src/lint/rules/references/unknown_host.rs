@@ -74,8 +74,8 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a call to a host without a dot, such as `db`, that no known service answers to.
 ///
-/// It is info, except in the change that adds the name. It stays info even then if a stack or a node that we don't see
-/// may have that name (`UnreadableLists`).
+/// The finding has the severity info, except in the change that adds the name. It stays info even then if a stack or a
+/// node that we don't see may have that name (`UnreadableLists`).
 fn check(stack: &Stack, context: &mut RuleContext) {
     // The service might be in the part of the stack that we don't have.
     if stack.unknown.partial.is_some() {

@@ -51,13 +51,14 @@ fn possible_uses<'a>(object: Object, stack: &Stack, context: &RuleContext<'a>) -
     let refused = stack.problems.iter().chain(&stack.incomplete).filter(|it| it.refusal.is_some());
     let mut mentions: Vec<&str> = refused.clone().map(|it| context.text(it.span)).collect();
 
-    // Docker does not read the value of an unknown key, which can be a service that is indented too far. The key above
-    // it can be a section that Docker takes for an object.
+    // Docker does not read the value of an unknown key, which can be a whole service that is indented too far.
     let unknown_keys = refused.filter(|problem| {
         matches!(&problem.fact, StackProblemDetails::Shape(it) if matches!(it.kind, ViolationKind::UnknownKey { .. }))
     });
     for site in unknown_keys.filter_map(|it| context.readonly_entry_at(it.span)) {
         mentions.push(site.as_written());
+        // If a section such as `networks` has slipped under `volumes`, Docker takes it for a volume of that name. That
+        // is not an unused volume.
         let parent = site.up().and_then(|it| it.key()).map(|it| it.text.as_str());
         mentions.extend(parent.filter(|it| ROOT.key(it).is_some()));
     }

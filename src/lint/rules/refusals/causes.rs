@@ -28,6 +28,7 @@ pub fn is_typo(problem: &StackProblem) -> bool {
 
 /// Whether [`needs_compose`] can hold for a file with this text. This is much faster than loading it.
 pub fn may_need_compose(text: &str) -> bool {
+    // Each is a part of a setting that may need Compose, such as `driver: bridge` or `condition: service_healthy`.
     const SIGNS: [&str; 9] = [
         "bridge",
         "service_",

@@ -432,6 +432,7 @@ fn report_invalid_value(reporter: &mut ProblemReporter, text: &str, reason: &Mis
     }
 }
 
+/// Describes a `cpus` value that Docker can't parse. The fix converts another notation, such as `500m` or `0,5`.
 fn invalid_cpus(
     text: &str,
     reason: &cpus::Reason,
@@ -511,8 +512,8 @@ fn in_quotes(span: Span, context: &RuleContext) -> Option<Patch> {
     (is_word && !text.is_empty()).then(|| Patch::raw(span, format!("\"{text}\"")))
 }
 
-/// Describes a required variable that is not set. Docker's own error already has the message from
-/// the file.
+/// Describes a required variable, as in `${TOKEN:?ask an admin}`, that is empty or not set. The text after the `?` is
+/// left out, because Docker's own error already has it.
 fn required(name: &str, context: &RuleContext) -> FindingWording {
     if is_set(name, context) {
         let name = backticked(name);

@@ -126,14 +126,14 @@ fn is_typo(one: &str, other: &str) -> bool {
         letters
     };
 
-    if one.len().abs_diff(other.len()) > 1
-        || !one.matches(char::is_numeric).eq(other.matches(char::is_numeric))
-    {
+    let has_same_digits = || one.matches(char::is_numeric).eq(other.matches(char::is_numeric));
+    if one.len().abs_diff(other.len()) > 1 || !has_same_digits() {
         return false;
     }
 
     let differs_in_case_or_separator =
         one.replace('-', "_").eq_ignore_ascii_case(&other.replace('-', "_"));
+    // Swapping two letters leaves the sorted letters the same, but replacing one does not.
     let has_other_letter = || one.len() == other.len() && letters(one) != letters(other);
     // Swarm rejects names above this length, and the distance is slow to compute for long ones.
     let is_one_edit_away = || one.len() <= LONGEST_NAME && strsim::osa_distance(one, other) == 1;

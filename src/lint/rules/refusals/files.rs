@@ -198,10 +198,10 @@ pub(super) fn content(
     Some(words(message, help).mild(is_ignored))
 }
 
-/// Describes a reference to an object that the stack does not declare.
+/// Describes a reference to a network, volume, secret or config that the stack does not declare.
 ///
-/// `declared_names` has the declared names. If `name` looks like a typo of one, the fix corrects it, and otherwise it
-/// adds a declaration. The name of a network that stacks share is never taken for a typo.
+/// If `name` looks like a typo of one of the `declared_names`, the fix corrects it. Otherwise, it adds a declaration.
+/// There is no fix if the user may have meant something else.
 pub(super) fn undeclared(
     span: Span,
     object: Object,
@@ -217,19 +217,25 @@ pub(super) fn undeclared(
     }
 
     let section = format!("{}s", object.word());
-    let is_shared = object == Object::Network && is_shared_network(name, context);
+    let is_network = object == Object::Network;
+    // The name of a network that exists in the swarm, or that another stack uses, is no typo.
+    let is_shared = is_network && is_shared_network(name, context);
     let meant = nearest_object(name, declared_names).filter(|_| !is_shared);
     // `db_password` and `mq_password` are spelled alike, but suggesting one for the other would hand the service the
     // wrong secret.
     let meant = meant.filter(|it| object != Object::Secret || is_same_secret(name, it));
-    let unused = if object == Object::Network { unused_networks(context) } else { Vec::new() };
-    // On a new network, a service would still not reach the services that it calls.
-    let would_be_new = object == Object::Network && !is_shared && meant.is_none();
+
+    // Declaring a new network may be wrong: the service may belong on one that the stack declares but doesn't use, or
+    // on that of the services which it calls (`intended`).
+    let unused = if is_network { unused_networks(context) } else { Vec::new() };
+    let would_be_new = is_network && !is_shared && meant.is_none();
     let intended = would_be_new.then(|| IntendedNetwork::instead_of(name, context)).flatten();
-    // A name from a variable can have another value in the next deploy. And a file that was copied from another
-    // environment can declare its own network, but still name that of the original.
-    let is_doubtful = context.text(span).contains('$') || (is_shared && !unused.is_empty());
-    let fix = if is_doubtful || intended.is_some() {
+
+    // A name from a variable can have another value in the next deploy.
+    let has_variable = context.text(span).contains('$');
+    // A file that was copied from another environment can declare its own network, but still name that of the original.
+    let may_be_leftover = is_shared && !unused.is_empty();
+    let fix = if has_variable || may_be_leftover || intended.is_some() {
         None
     } else if let Some(meant) = meant {
         Patch::risky(context.corrected(span, name, meant), spelling_fix_title(Some(meant)))
@@ -317,8 +323,8 @@ pub(super) fn absent(
     words(format!("{object} {} does not exist in the swarm", backticked(name)), help)
 }
 
-/// Describes a secret or config file that is too large, or returns `None` if it is within the
-/// limit of Docker's manual.
+/// Describes a secret or config file that is too large for Swarm, or a config that only exceeds the lower limit in
+/// Docker's manual. Returns `None` for a smaller file.
 pub(super) fn size(object: Object, size: u64) -> Option<FindingWording> {
     let word = object.word();
     let shown = |size: u64| format!("{} KB", size / 1000);

@@ -21,6 +21,8 @@ pub(super) fn reference(
     };
 
     match reason {
+        // Docker takes a dash in the message of a required variable for the start of a default, and so reads
+        // `web:${TAG:?use build-<number>}` as `web:<number>`.
         _ if context.stack().is_some_and(|it| it.is_garbled_image(problem)) => words(
             format!("{image} is not a valid reference"),
             "write the error message of its variable without `-`",

@@ -86,6 +86,8 @@ impl<'a> OverindentedEntries<'a> {
             (format!("merge it into the {key} that is at the level of {neighbor}"), None)
         } else {
             let patch = self.neighbor.release(self.entries, self.container.node());
+            // Unindenting is enough only in block style, which `release` needs for its patch, and only if no other key
+            // of the neighbor follows.
             let help = if patch.is_some() && self.is_at_end() {
                 format!("unindent {names} to the level of {neighbor}")
             } else {
@@ -96,8 +98,9 @@ impl<'a> OverindentedEntries<'a> {
 
         let message = format!("{} is under {neighbor}, not next to it", backticked(&first.text));
         let finding = context.report(first.span, message);
+        // If the keys have slipped under a top-level key such as `services`, Docker took the name of a section for that
+        // of a service.
         if self.neighbor.depth() == 1 {
-            // Docker took the name of a section for that of a service.
             finding.service = None;
         }
         finding.help(help.clone()).fix(Patch::risky(patch, help));

@@ -217,6 +217,7 @@ fn lacks_network(context: &RuleContext) -> bool {
         .any(|it| matches!(it.fact, StackProblemDetails::Undefined { object: Object::Network, .. }))
 }
 
+/// Describes the name of a network, secret or config that the manager refuses.
 fn object_name(written: &str, object: Object, fault: NameFault) -> FindingWording {
     let name = backticked(written.trim_matches(['"', '\'']));
     let what = match fault {

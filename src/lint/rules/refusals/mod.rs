@@ -123,12 +123,15 @@ impl ProblemReporter<'_, '_, '_> {
         }
         let Some(words) = words(self.context).into() else { return };
 
-        // A mistake that causes several problems is reported once, with one of them.
+        // A file of another program, or wrong indentation, causes several problems. It is reported once, with one of
+        // them.
         if let Some(cause) = ForeignFile::causing(self.problem, self.context) {
             cause.report(self.problem, self.context);
         } else if let Some(cause) = OverindentedEntries::causing(self.problem, self.context) {
             cause.report(self.problem, self.context);
         } else if let Some(cause) = JoinedItem::causing(self.problem, self.context) {
+            // YAML has joined a list item to the value above it, as in the port `80:80 - 443:443`. Describe that
+            // instead of the invalid value.
             let (message, help) = (cause.message.into(), cause.help.into());
             self.report(FindingWording {
                 message,
@@ -208,6 +211,7 @@ struct FindingWording {
     caveat: Option<String>,
 }
 
+/// Returns the wording of a finding that has only a message and a help.
 fn words(message: impl Into<Sentence>, help: impl Into<Help>) -> FindingWording {
     let message = message.into();
     let help = help.into();

@@ -270,6 +270,7 @@ fn describe_wrong_type(
     context: &RuleContext,
 ) -> FindingWording {
     let text = context.text(span);
+    // If a typing slip explains the type, such as the missing colon in `replicas 2`, describe that instead.
     if let Some(slip) = slip_behind(violation, context.whole_text(span)) {
         let fix = slip.repair.and_then(|it| correction_fix(&it, Some(span)));
         return words(slip.message, slip.help).at(slip.span).fix(fix);

@@ -25,6 +25,7 @@ pub(super) fn empty_key(
         return None;
     }
 
+    // The patch removes the key. If that would leave its parent empty in turn, it sets the key to `brackets` instead.
     let brackets = expected.iter().find_map(|it| match it {
         Type::List => Some("[]"),
         Type::Mapping => Some("{}"),

@@ -124,6 +124,7 @@ fn help_from_appearance(
         return Some(format!("move {name} to `environment`"));
     }
     if is_scalar && key.contains('.') && record.key("labels").is_some() {
+        // In a swarm, Traefik reads the labels of the service, and not those of its containers.
         let labels = if key.starts_with("traefik.") { "deploy.labels" } else { "labels" };
         return Some(format!("move {name} to `{labels}`"));
     }
@@ -136,16 +137,18 @@ fn at_top_level(key: &str, site: &YamlCursor) -> Option<String> {
     let name = backticked(key);
     let value = site.node();
 
+    // A key that only holds an anchor for reuse, as in `defaults: &defaults`, needs the prefix `x-`.
     if site.has_anchor() {
         return Some(format!("rename {name} to {}, which Docker ignores", extension(key)));
     }
-    // A place is a path where the key is valid, such as `services.*.deploy`, and `ANY` is that `*`. The advice calls it
-    // `NAME`, which suits only the second segment, because a later `*` can be a list item.
+    // A place is a path where the key is valid, such as `services.*.deploy`. Its `*` (`ANY`) is shown as `NAME`, so
+    // skip a path with a second `*`, which can be a list item. The value must also resemble what belongs there.
     let is_home = |place: &&String| {
         let path: Vec<_> = place.split('.').collect();
         !path.iter().skip(2).any(|it| *it == ANY) && resembles(value, &path)
     };
     let places = keys::places(key, NEWEST);
+    // Of several places, the least nested one wins.
     if let Some(place) = places.iter().filter(is_home).min_by_key(|it| it.matches('.').count()) {
         return Some(format!("move {name} to `{}`", place.replace(ANY, "NAME")));
     }

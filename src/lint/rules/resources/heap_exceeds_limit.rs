@@ -106,6 +106,10 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     }
 }
 
+/// Reports the setting `at`, if the `size` in bytes that it gives a heap or a cache reaches the memory `limit`.
+///
+/// The help leaves room for the program's other memory: it suggests a limit of 1.5 times the size, or a size of three
+/// quarters of the limit.
 fn report(at: &Text, size: Option<i64>, limit: &Spanned<i64>, context: &mut RuleContext) {
     let Some(size) = size.filter(|it| *it >= limit.value) else { return };
     let message = if size == limit.value {

@@ -52,6 +52,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a service that logs with `json-file` and has no `max-size`. That driver is also the default.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let logging = service.logging.as_ref();
     let driver = text(logging.and_then(|it| it.driver.as_ref()));

@@ -154,21 +154,21 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     // While one member of a cluster is down, the others answer. `cluster-restarts-together` checks that.
     for (database, outage) in databases.into_iter().filter(|(it, _)| !dependencies.is_member(it)) {
         let is_down_now = diff.running.service(database).is_some_and(RunningService::is_down);
-        // A caller is harmed if it passes three tests. First, it needs this database. The stack's files show that, and
-        // for a database that is down now, so can a connection to another stack. Second, it has something to lose: if
-        // the database is down now, a caller that is down too, or that retries a failed version, has not. Nor has
-        // one that the deploy repairs. Third, its failed start has a lasting impact.
         let mut harmed = other_restarts
             .iter()
+            // A database that is down may also belong to another stack, whose files we may not have.
             .filter(|caller| {
                 let name = &caller.change.name;
                 dependencies.needs_of(name).any(|it| it == database)
                     || (is_down_now && callees_in_other_stacks(name, diff).any(|it| it == database))
             })
+            // A deploy in steps can finish the database before it restarts the caller.
             .filter(|caller| {
                 outage != Outage::Deployed || !follows(caller, database, diff, &dependencies)
             })
+            // If the outage has already broken the caller, it has nothing to lose.
             .filter(|caller| !is_down_now || replaces_working_version(caller, diff))
+            // Nor has a caller whose last update has failed, if the deploy undoes that.
             .filter(|caller| !is_repaired(caller, database, diff, &facts.running.reverts))
             .filter_map(|it| Some((it.service, lasting_impact(it, outage, stack)?)));
         let Some((caller, impact)) = harmed.next() else { continue };

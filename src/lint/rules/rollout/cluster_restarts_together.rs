@@ -80,7 +80,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         .into_iter()
         .filter(RestartedService::is_outage);
     let outages: FxHashSet<&str> = outages.map(|it| it.service.name.value.as_str()).collect();
-    // In steps, the members take turns.
+    // If a script deploys the services in the steps of a safe order, the members take turns.
     if outages.len() < 2 || diff.specs.facts.is_in_steps {
         return;
     }

@@ -65,16 +65,17 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     }
 
     let awaited = awaited(stack);
+    // Docker expects the task of a job to exit, and a service without replicas has no task to wait for.
     for service in
         stack.services.iter().filter(|it| !may_be_job(it) && known_replica_count(it) != Some(0))
     {
         let is_never_restarted = service.restart_condition().is(|it| it == "none");
-        // Another rule reports a one-shot that Swarm restarts, with the same advice.
+        // If Swarm restarts the service even after it succeeds, `one-shot-repeated` reports that.
         if !is_never_restarted && !restarts_on_failure(service) {
             continue;
         }
 
-        // If the program doesn't tell, go by `condition: none`, or by another service that waits for its end.
+        // A service that swarm-cronjob starts on a schedule exits after each run, unless it is a server.
         let is_scheduled = cron_label(service).is_some();
         let ends = match lifetime::of(service, stack, context) {
             _ if is_scheduled => {
@@ -82,6 +83,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             }
             Lifetime::OneShot => true,
             Lifetime::Server => false,
+            // If the program doesn't tell, go by `condition: none`, or by another service that waits for its end.
             Lifetime::Unknown => is_never_restarted || awaited.contains(service.name.as_str()),
         };
         if !ends {

@@ -83,7 +83,10 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         (absent_programs(image), image.as_str())
     };
     // The check may have a fallback such as `|| wget …`, or the service may install or mount the program.
-    if !absent.contains(&program) || command.has_fallback() || may_add(service, program) {
+    let fails_for_program =
+        absent.contains(&program) && !command.has_fallback() && !may_add(service, program);
+    if !fails_for_program {
+        // A `test` that is a string or starts with `CMD-SHELL` still fails if the image has no shell.
         if absent.contains(&"sh") && command.needs_shell() && !may_add(service, "/sh") {
             let message =
                 format!("the health check needs a shell, which is not in {}", backticked(image));

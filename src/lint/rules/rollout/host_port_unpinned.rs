@@ -150,6 +150,7 @@ fn current_node<'a>(
     (tasks.next().is_none() && may_run_on(spec, node, cluster)).then_some(node)
 }
 
+/// Reports the first host port of a service whose task can move. `current_host` is the node that runs it, if known.
 fn report(
     service: &Named<Service>,
     current_host: Option<&str>,

@@ -93,6 +93,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the migrations that are still running, and whose tasks the deploy would stop.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in interrupted(diff, deployment.stack) {
         let Some((span, running)) = change.span.zip(diff.running.service(&change.name)) else {
@@ -119,15 +120,17 @@ fn interrupted<'a>(diff: &'a Diff, stack: &'a Stack) -> impl Iterator<Item = &'a
     let replaces_tasks = |change: &Change| {
         change.outcome == Outcome::Restart || change.remarks.contains(&Remark::RunsAgain)
     };
-    // If a task of this version has failed, Swarm is only trying again, and the deploy is probably the repair.
     let is_on_first_try = |change: &Change| {
         diff.running.service(&change.name).is_some_and(|service| {
             let versions = service.versions();
             let tasks = versions.tasks_of(&service.spec.task_template);
             // A service that others call is a server, even if its entrypoint migrates first.
             let all = diff.running.services.values().map(|it| &it.spec);
-            service.may_complete()
-                && Lifetime::of_spec(&service.spec, all) == Lifetime::OneShot
+            // A service that Swarm always restarts (`!may_complete`) has no end to wait for.
+            let will_end = service.may_complete()
+                && Lifetime::of_spec(&service.spec, all) == Lifetime::OneShot;
+            // If a task of this version has failed, Swarm is only trying again, and the deploy is probably the repair.
+            will_end
                 && tasks.iter().any(|it| it.is_up())
                 && !tasks.iter().any(|it| versions.has_failed(it))
         })

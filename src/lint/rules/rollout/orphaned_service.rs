@@ -185,11 +185,13 @@ fn help(
     let prunes_too_early = time == RemovalTime::AfterDeploy && !diff.specs.facts.is_in_steps;
     let can_prune = !shares_name && !prunes_too_early;
 
+    // If a new service needs its port or its storage, the old one has to go just before the deploy.
     let action = if time == RemovalTime::JustBeforeDeploy {
         SuggestedAction::Replace(spec, deployment.all)
     } else {
         SuggestedAction::Remove(spec, deployment.all)
     };
+    // These are the words before and after the command that say when to run it.
     let (lead, when) = time.words();
     let removal = action.help_with_caveats(if is_name_known {
         // `of_kind` lets a report join the commands for several services of one stack.

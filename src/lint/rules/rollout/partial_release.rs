@@ -52,6 +52,7 @@ impl PartialRelease {
         let deploy = SuggestedCommand::deploy(&context.swarm_selection(), flags(stack))
             .text("-c -")
             .argument(diff.name);
+        // A service that has to be deployed after a failing one must wait too, so record the order.
         let failing = diff
             .changes()
             .filter(|it| repeats_failure(it, diff))
@@ -66,7 +67,7 @@ impl PartialRelease {
         Some(Box::new(release))
     }
 
-    /// Leaves out the services that the order puts after a failing one, such as the API after its migration.
+    /// Leaves out the services that have to be deployed after a failing one, such as the API after its migration.
     fn hold_back_followers(&mut self) {
         let namespace = Namespace(&self.stack_name);
         for failing in &self.failing {

@@ -56,14 +56,16 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a service that updates with `start-first` and rolls back on failure, but sets no `order` for the rollback.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(order) = start_first_setting(service) else { return };
-    let own = service.deploy.as_ref().and_then(|it| it.rollback_config.as_ref());
-    if rolls_back(service) && own.is_none_or(|it| it.order.is_none()) {
+    let rollback_config = service.deploy.as_ref().and_then(|it| it.rollback_config.as_ref());
+    if rolls_back(service) && rollback_config.is_none_or(|it| it.order.is_none()) {
+        // `order` is at `deploy.update_config.order`.
         let deploy = context.editable_entry_at(order.span()).and_then(|it| it.up()?.up());
-        let order_of = ["rollback_config", "order"];
+        let new_key = ["rollback_config", "order"];
         let patch = deploy.and_then(|it| {
-            it.insert(&order_of, YamlFragment::text(UpdateOrder::StartFirst.as_str()))
+            it.insert(&new_key, YamlFragment::text(UpdateOrder::StartFirst.as_str()))
         });
         let message =
             format!("a rollback of {} will not use `start-first`", backticked(&service.name.value));

@@ -187,6 +187,8 @@ fn report_without_value(
         .help("use the path of a Docker secret");
 }
 
+/// Reports that the file which `variable` names is missing, with a fix if the service has a secret that is probably
+/// meant.
 fn report(
     service: &Named<Service>,
     variable: &Variable,
@@ -200,10 +202,12 @@ fn report(
     let renamed =
         meant.as_ref().and_then(|meant| Patch::part(value.place, &(0..path.len()), meant));
 
-    let may_be_unread =
+    // Outside `/run/secrets`, the image may have the file. And a variable whose name doesn't end in `FILE` may not name
+    // a file that the program reads.
+    let is_doubtful =
         !is_secret_path(path) || !variable.name.value.to_lowercase().ends_with("file");
-    let is_needed = file_reader(service, &variable.name).is_some();
-    let draft = match (may_be_unread, is_needed) {
+    let is_known_to_be_read = file_reader(service, &variable.name).is_some();
+    let draft = match (is_doubtful, is_known_to_be_read) {
         (true, _) => context.draft().assuming(Assumption::Likely),
         (false, true) => context.draft(),
         // The file is certainly missing, but the program might start without it, as it can for an optional API key.
@@ -218,7 +222,10 @@ fn report(
         .fix(Patch::risky(renamed, "use the path of the secret that the service has"));
 }
 
-/// Returns the path of the service's secret that the `path` in a `variable` most likely means.
+/// Returns the path of the service's secret that the missing `path` in a `variable` most likely means.
+///
+/// `is_declared` says that the stack declares a secret with the file name of `path`. The name is then no typo, so
+/// secrets with merely similar names don't count.
 fn meant_path(
     path: &str,
     variable: &str,
@@ -226,22 +233,25 @@ fn meant_path(
     service: &Named<Service>,
     stack: &Stack,
 ) -> Option<String> {
-    // A secret that the service has under another path is still the one that is meant.
+    // The service may have the named secret under another `target`. A path can also name a secret by its `file` on the
+    // machine that deploys, as `./secrets/db.txt` does (`made_from`).
     let meant = made_from(path, stack).unwrap_or(file_name(path));
     if let Some(secret) = service.secrets.iter().find(|it| text(it.source.as_ref()) == meant) {
         return Some(secret_path(secret));
     }
 
-    // A well-known server with one variable for a file and one secret has no other use for that.
+    // If a well-known image has one `_FILE` variable and one secret, they belong together. Their names then only have
+    // to end in the same word, as `db_password` and `postgres_password` do.
     let files = service.environment.iter().filter(|it| it.name.ends_with("_FILE"));
     let is_only_pair = service.secrets.len() == 1
         && files.count() == 1
         && resolved_image_text(service).is_some_and(|it| recognize_image(it).is_some());
-    let is_of_same_kind = |it: &str| it.rsplit(['_', '-']).next() == path.rsplit(['_', '-']).next();
+    let has_same_last_word =
+        |it: &str| it.rsplit(['_', '-']).next() == path.rsplit(['_', '-']).next();
 
     let similar = service.secrets.iter().map(secret_path).find(|own| {
         file_name(own) == file_name(path)
-            || (!is_declared && is_only_pair && is_of_same_kind(own))
+            || (!is_declared && is_only_pair && has_same_last_word(own))
             || (!is_declared && is_same_secret(file_name(own), file_name(path)))
     });
     similar.or_else(|| {
@@ -276,7 +286,9 @@ fn unread_with_affix(
     let is_contested =
         |own: &str| other_missing.iter().any(|other| find_affix(own, other).is_some());
     let is_meant = |own: &str| match find_affix(own, path) {
+        // The extra words only name the stack, the service, an environment or a version.
         Some(Affix::Neutral) => true,
+        // Another prefix may change the meaning: `mailgun_api_key` isn't meant by `STRIPE_API_KEY_FILE`.
         Some(Affix::OtherPrefix) => {
             variable.is_some_and(|it| affix::has_words_of(file_name(own), it))
         }
@@ -351,9 +363,10 @@ fn absolute_paths(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Whether a script tests for a file, creates it, or goes on without it.
+/// Whether a script works without a file at `path`: it tests for the file, creates it, or goes on without it.
 fn is_optional(path: &str, script: &str) -> bool {
     script.match_indices(path).take(Limit::ServicePaths.most()).any(|(at, _)| {
+        // These are the parts of the same command before and after the path.
         let before = script[..at].rsplit([';', '&', '|', '(', '\n']).next().unwrap_or_default();
         let after = script[at + path.len()..]
             .split([';', '&', '\n'])
@@ -366,11 +379,13 @@ fn is_optional(path: &str, script: &str) -> bool {
         let is_written = || {
             before.trim_end_matches(['"', '\'', ' ']).ends_with('>')
                 || has(&["mkdir", "tee", "touch", "-out", "-keyout", "-o"])
+                // These commands write to their last argument.
                 || (has(&["cp", "install", "ln", "mv"]) && after.is_empty())
         };
         let is_removed_or_printed = || has(&["rm", "echo"]);
         let ignores_failure =
             after.starts_with("2>") || (after.starts_with("||") && !after.contains("exit"));
+        // In `/run/secrets/db_$NAME`, the path is only the start of the real one.
         let continues_with_variable = after.starts_with('$');
         let is_not_read = is_written() || is_tested() || is_removed_or_printed();
         is_not_read || ignores_failure || continues_with_variable
@@ -413,7 +428,8 @@ fn is_mounted_somewhere(path: &str, service: &Service) -> bool {
 /// The directories in which a container has files that nobody mounts.
 const BUILT_IN: &[&str] = &["/dev/", "/etc/hostname", "/etc/ssl/", "/proc/"];
 
-/// Whether a public image reads the file that a variable names, and has no other way to get it.
+/// Whether a well-known image reads the file that a variable such as `POSTGRES_PASSWORD_FILE` names, and nothing
+/// supplies it. The caller has checked that nothing is mounted at `path`.
 fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) -> bool {
     let Some(image) =
         resolved_image_text(service).filter(|_| file_reader(service, variable).is_some())
@@ -421,15 +437,19 @@ fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) ->
         return false;
     };
     let name = path.rsplit('/').next().unwrap_or(path);
+    // The file may be in an image that the user builds or copies to a private registry, and a custom entrypoint or
+    // command may create it.
     let may_be_added = stack.images.is_built(service)
         || recognize_image(image).is_some_and(|it| it.is_copy())
         || service.entrypoint.is_some()
         || command_line(service).any(|it| it.contains(name) || FieldValue::of(it).is_unknown());
+    // `is_plain_path` is false if it is unclear where the image looks, as it can be for a relative path.
     if may_be_added || name.is_empty() || !is_plain_path(path, image, service) {
         return false;
     }
 
-    // With both variables, the program ignores the file or stops for that reason.
+    // If `POSTGRES_PASSWORD` is set too, the program ignores the file or stops for that reason. A variable with an
+    // unknown name might be that one.
     let plain_variable = variable.strip_suffix("_FILE").map(|it| it.trim_end_matches('_'));
     let has_both = service.environment.iter().any(|it| Some(it.name.as_str()) == plain_variable);
     if has_both || has_unknown(service.environment.iter().map(|it| &it.name)) {
@@ -438,8 +458,8 @@ fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) ->
 
     // `/var/run` is a link to `/run`.
     let linked = path.strip_prefix("/var").filter(|it| it.starts_with("/run/"));
-    !BUILT_IN.iter().any(|it| path.starts_with(it))
-        && !linked.is_some_and(|it| may_exist(service, it))
+    let comes_with_container = BUILT_IN.iter().any(|it| path.starts_with(it));
+    !comes_with_container && !linked.is_some_and(|it| may_exist(service, it))
 }
 
 /// Whether it is clear where the image looks for `path`.

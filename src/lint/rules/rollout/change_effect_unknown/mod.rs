@@ -118,7 +118,10 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         return;
     }
 
-    check_inputs(diff, stack, top, context);
+    check_unfollowed_files(stack, top, context);
+    check_destination_and_name(diff, top, context);
+    check_overridden_variables(context);
+    check_inventory(diff, top, context);
     check_env_files(top, context);
     check_uninterpreted_edits(top, context);
     // A lost input or a changed file is the cause of the values that are now unknown.
@@ -170,11 +173,9 @@ fn check_image_defaults(context: &mut RuleContext) {
     }
 }
 
-/// Reports the edits whose effect comparing the specs can't show, so that the change doesn't pass as harmless.
-///
-/// An example is a changed file that the deploy script uses in a way that we can't follow. A finding without a
-/// place of its own is at `fallback_span`.
-fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut RuleContext) {
+/// Reports the changed files that the deploy uses in a way that we can't follow, so that comparing the specs doesn't
+/// show their effect. They share one finding, which is at `fallback_span` if the stack doesn't mention the first.
+fn check_unfollowed_files(stack: &Stack, fallback_span: Span, context: &mut RuleContext) {
     let change = context.change_facts();
 
     // Another rule reports a file that the deploy has lost.
@@ -203,15 +204,19 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
             )
             .help(BY_HAND);
     }
+}
 
-    // The deploy command goes to another host or context, which may or may not be the same swarm.
+/// Reports a change that may send the deploy to another swarm, or that gives the stack another inferred name.
+fn check_destination_and_name(diff: &Diff, span: Span, context: &mut RuleContext) {
+    let change = context.change_facts();
+    // `deploy-destination-changed` reports a destination that is known to differ.
     if let Some(moved) = change.destination().filter(|it| !it.is_known) {
         let [old, new] = [&moved.old, &moved.new]
             .map(|it| it.as_deref().map_or_else(|| "the default".to_owned(), backticked));
         context
             .draft()
             .with_subject(FindingSubject::named(&moved.script))
-            .report(fallback_span, format!("{new} might not be the same swarm as {old}"))
+            .report(span, format!("{new} might not be the same swarm as {old}"))
             .help("check where the deploy goes");
     }
 
@@ -221,12 +226,15 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
             backticked(old),
             backticked(diff.name)
         );
-        context.draft().with_subject(FindingSubject::named(old)).report(fallback_span, message).help(
+        context.draft().with_subject(FindingSubject::named(old)).report(span, message).help(
             "keep deploying under the same name, because a new one gives the stack empty volumes",
         );
     }
+}
 
-    // The change edits the value of a variable, but the user's own environment also sets it.
+/// Reports the variables whose value the change edits, but that the user's own environment also sets.
+fn check_overridden_variables(context: &mut RuleContext) {
+    let change = context.change_facts();
     for used in change.files.iter().flat_map(|it| &it.overridden) {
         let message = format!(
             "the edit of {} is not checked, because your own value overrides it",
@@ -237,13 +245,16 @@ fn check_inputs(diff: &Diff, stack: &Stack, fallback_span: Span, context: &mut R
             .report_known_part(used.span, message)
             .help("run again without that variable in the shell or in `--env-file`");
     }
+}
 
+/// Reports that the placement of tasks was not checked, if the stack changes and the inventory was only partly read.
+fn check_inventory(diff: &Diff, span: Span, context: &mut RuleContext) {
     // This applies to any change of the stack, so `of_every_restart_if` keeps it from counting as new.
     if context.surroundings.is_inventory_half_read && !diff.is_empty() {
         context
             .draft()
             .of_every_restart_if(true)
-            .report(fallback_span, "task placement was not checked, because a part of the inventory is missing or was not understood")
+            .report(span, "task placement was not checked, because a part of the inventory is missing or was not understood")
             .help("correct the inventory; `swarm-plan check` shows where");
     }
 }
@@ -331,13 +342,16 @@ fn check_unset_variables(diff: &Diff, stack: &Stack, context: &mut RuleContext) 
     let mut uses = Vec::new();
     for change in changed {
         let Some(key) = &change.key else { continue };
+        // The variable is either written under `services.KEY`, or the change depends on it in another way.
         let is_used = |used: &&&VariableUse| {
             matches!(&used.path[..], [section, name, ..] if section == "services" && name == key)
                 || change.depends_on.contains(&used.name)
         };
-        let count = uses.len();
+        let count_before = uses.len();
         uses.extend(unset.iter().filter(is_used).copied());
-        services.extend((uses.len() > count).then_some(key.as_str()));
+        if uses.len() > count_before {
+            services.push(key.as_str());
+        }
     }
     let Some(first) = uses.first() else { return };
 
@@ -352,6 +366,7 @@ fn check_unset_variables(diff: &Diff, stack: &Stack, context: &mut RuleContext) 
     context
         .draft()
         .with_subject(FindingSubject::named(&first.name))
+        // Any deploy of these services needs the values, so the finding doesn't count as new.
         .of_every_restart_if(true)
         .report_known_part(first.span, message)
         .help("set the values, or use `--env-file`");
@@ -421,8 +436,7 @@ pub fn is_unchecked_input(rule: &str, level: Severity) -> bool {
 /// Returns the finding for a changed file that may affect a deploy, if we can't tell which stack that is for. It
 /// belongs to no stack file, so it has no span.
 ///
-/// `error` is set if the file is a script that a shell can't run. Its cause records why the effect of the change is
-/// unknown, for the report.
+/// `error` is set if the file is a script that a shell can't run.
 pub fn of_file(unchecked: ChangedFileGap, error: Option<ScriptError>) -> Finding<Stated> {
     let file = unchecked.path.clone();
     let doubt = match error {

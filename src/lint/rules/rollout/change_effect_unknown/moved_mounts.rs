@@ -19,10 +19,11 @@ use crate::rules::storage::relative_bind_mount::relative_source;
 /// context or `DOCKER_HOST`. The node may then be another machine, which has the files only at the old path.
 pub(super) fn check(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     let selection = context.surroundings.method.swarm.as_deref();
+    if !selection.is_some_and(SwarmSelection::may_be_remote) {
+        return;
+    }
     // If the client is certainly outside the swarm, `relative-bind-mount` warns about the new path.
-    if !selection.is_some_and(SwarmSelection::may_be_remote)
-        || stack.context.builds.has_remote_client
-    {
+    if stack.context.builds.has_remote_client {
         return;
     }
 
@@ -31,6 +32,7 @@ pub(super) fn check(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
         for mount in &service.volumes {
             let Some((source, written)) = relative_source(mount, stack, context) else { continue };
             let target = text(mount.target.as_ref());
+            // If an old mount already has the new source, the node has that path.
             let has_moved = old_mounts.iter().any(|it| it.target == target)
                 && old_mounts.iter().all(|it| it.source != source.value);
             if !has_moved {

@@ -39,12 +39,14 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
     }
 }
 
-/// Reports controllers whose health checks need the quorum that they can only form once they are healthy. Returns
-/// whether the service is one of them.
+/// Reports Kafka controllers whose health checks need the quorum that they can only form once they are healthy, because
+/// Swarm's DNS only lists healthy tasks. Returns whether the service is one of them.
 fn check_quorum(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) -> bool {
+    // `voters` lists the controllers, as in `1@kafka1:9093,2@kafka2:9093`. A single one has no others to wait for.
     let Some(voters) = voters(service).filter(|it| it.contains(',')) else { return false };
     let addresses = voters.split(',').filter_map(host_and_port);
     let waiting: Vec<_> = addresses
+        // A name in `extra_hosts` resolves without Swarm's DNS.
         .filter(|(host, _)| !is_extra_host(host, service))
         .filter_map(|(host, port)| {
             let member = stack.services.iter().find(|it| has_name(host, it, stack))?;
@@ -60,13 +62,13 @@ fn check_quorum(service: &Named<Service>, stack: &Stack, context: &mut RuleConte
     // Every member finds the same problem, so only the first one reports it.
     if let Some((_, port)) = waiting.first().filter(|(name, _)| *name == service.name.value) {
         let names = backticked_short_list(waiting.iter().map(|(name, _)| *name));
-        // Confluent's images have Bash, but no `nc`.
         let host = listening_host(service, *port);
         context
             .draft()
             .assuming(Assumption::Likely)
             .report(voters, format!("{names} cannot pass a health check that needs a Kafka quorum"))
             .note(format!("{NAMES_NOTE} The controllers therefore wait for each other."))
+            // The help uses Bash, because Confluent's images have no `nc`.
             .help(format!(
                 "check only each service's own controller port, as with `bash -c '</dev/tcp/{host}/{port}'`"
             ));

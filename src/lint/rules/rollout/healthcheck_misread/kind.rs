@@ -20,6 +20,7 @@ pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleConte
     let Some(check) = service.healthcheck.as_ref().filter(|it| !it.test_is_shell) else { return };
     let Some(first) = check.test.first() else { return };
     let word = first.value.as_str();
+    // A word with an unknown variable, such as `${KIND}`, might be a valid one.
     if KINDS.contains(&word) || KINDS.iter().any(|it| could_start_with(first, it)) {
         return;
     }

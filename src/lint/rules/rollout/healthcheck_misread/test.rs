@@ -85,7 +85,7 @@ fn check_line(test: &Text, context: &mut RuleContext) {
     } else if let Some((kind, rest)) = line.split_once(' ')
         && is_kind(kind)
     {
-        // An unknown part has lost the form in which it is written.
+        // The fix writes the loaded value back, which doesn't keep an unknown variable as it is written.
         let entry = context.editable_entry_at(test.span()).filter(|_| !test.place.is_unset());
         let patch = entry.and_then(|it| it.replace(rest.trim()));
         context
@@ -115,13 +115,14 @@ fn check_line(test: &Text, context: &mut RuleContext) {
 
 /// Reports `CMD-SHELL` followed by several items, of which the shell runs only the first.
 fn check_script(kind: &Text, script: &Text, arguments: &[Text], context: &mut RuleContext) {
-    // If the first item is a whole command line, the check works. The rest is usually just
-    // `|| exit 1`.
+    // If the first item is a whole command line, the check works, and the rest is usually just `|| exit 1`. An item
+    // with an unknown variable (`known_start`) might be such a line.
     let may_be_line = script.value.contains(char::is_whitespace) || known_start(script).is_some();
     if arguments.is_empty() || may_be_line {
         return;
     }
 
+    // Operators such as `||` need the shell, so the fix joins the items into one string. Plain words work with `CMD`.
     let fix = if arguments.iter().any(|it| shell::is_operator(&it.value)) {
         shell::as_text(kind, script, arguments, context)
     } else {
@@ -165,6 +166,7 @@ fn check_program(kind: &Text, program: &Text, arguments: &[Text], context: &mut 
     }
 
     let Some((word, sign)) = shell::sign(program, arguments) else { return };
+    // A program with an unknown variable in its name might be a shell.
     if known_start(program).is_some() {
         return;
     }
