@@ -46,11 +46,12 @@ fn is_script(word: &Text) -> bool {
 pub(crate) fn programs(service: &Service) -> Vec<ExecutedFile<'_>> {
     let command = service.command.iter().flatten().next();
     if service.entrypoint.is_none() {
-        // The image's own entrypoint gets the command. That of an official image, which has no `/` in its name,
-        // executes a script, and others only probably do. A file that isn't a script may be their configuration.
+        // The command is an argument of the image's own entrypoint, which we can't see. That of an official image,
+        // which has no `/` in its name, certainly executes a script that it gets. Others probably do.
         let is_official = resolved_image_text(service).is_some_and(|it| {
             !image_repository_name(&it.value).trim_start_matches("library/").contains('/')
         });
+        // Any other file, as in `command: /etc/app.yml`, may be a configuration.
         let word = command.filter(|it| is_script(it));
         return word
             .map(|word| ExecutedFile { word, is_certain: is_official })
@@ -186,6 +187,6 @@ fn is_unread_script(command: &ProgramInvocation, service: &Service) -> bool {
         return is_script || ending.is_none();
     }
 
-    // With these names, it is the start script of the image, which only passes its arguments on.
+    // An `entrypoint.sh` that isn't mounted is the image's own, and only passes its arguments on.
     is_script && !matches!(name, "docker-entrypoint.sh" | "entrypoint.sh")
 }

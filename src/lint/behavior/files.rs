@@ -28,18 +28,19 @@ pub(crate) fn as_typed(absolute: &str, stack: &Stack, sources: &Sources) -> Stri
 /// Returns whether a secret, a config or a mount might provide a file at `path`.
 pub fn may_exist(service: &Service, path: &str) -> bool {
     let references = || service.secrets.iter().chain(&service.configs);
-    let unknown = references()
+    // With an unset variable in its name or target, a secret or a config can be at any path.
+    let has_unknown_path = references()
         .any(|it| it.place.is_unset() || has_unknown(it.source.iter().chain(&it.target)));
-    let below = |directory: &str| {
+    let is_in = |directory: &str| {
         path.strip_prefix(directory.trim_end_matches('/'))
             .is_some_and(|it| it.is_empty() || it.starts_with('/'))
     };
 
-    unknown
+    has_unknown_path
         || could_mount(service, path)
         || service.secrets.iter().any(|it| secret_path(it) == path)
         || service.configs.iter().any(|it| config_path(it) == path)
-        || service.volumes.iter().filter_map(|it| it.target.as_ref()).any(|it| below(&it.value))
+        || service.volumes.iter().filter_map(|it| it.target.as_ref()).any(|it| is_in(&it.value))
 }
 
 /// Returns whether two names of secrets differ only in spelling. Another word, as in `db_password` and

@@ -58,6 +58,7 @@ fn likeness(written: &str, existing: &str) -> Likeness {
     // A single letter numbers the files too, as in `node-a.env` and `node-b.env`.
     let has_other_number =
         digits(&written) != digits(&existing) || (one.len() == 1 && other.len() == 1);
+    // A long word can have two typos and still be recognized.
     let limit = if one.len().min(other.len()) >= LONG_WORD { 2 } else { 1 };
     if is_other_environment
         || has_other_number

@@ -93,8 +93,7 @@ pub(crate) fn add_network_label(
     format!("add the label {label}{placeholder_hint}")
 }
 
-/// Whether a reverse proxy reaches services through the network with this key. If the proxy is not in the
-/// repository, that is taken to be a network that stacks can share, with a name such as `proxy` or a routed service.
+/// Whether a reverse proxy reaches services through the network with this key.
 pub(crate) fn is_proxy_network(key: &str, stack: &Stack) -> bool {
     const NAMES: [&str; 4] = ["caddy", "proxy", "public", "traefik"];
 
@@ -104,6 +103,8 @@ pub(crate) fn is_proxy_network(key: &str, stack: &Stack) -> bool {
         return proxies.iter().any(|it| it.is_on(key, stack));
     }
 
+    // No proxy is in the repository, so guess. Another stack usually shares a network that is external or has a `name`.
+    // It is the proxy's if its name suggests that, or if a service on it has labels for a route.
     let SwarmName::Exact(name) = swarm_name(key, stack) else { return false };
     let is_routed = |service: &Service| {
         let labels = service.deploy.iter().flat_map(|it| &it.labels);
@@ -193,8 +194,8 @@ impl<'a> PeerService<'a> {
             }
             (Self::Own(_), SwarmName::Prefixed(_)) => keys.contains(&key),
             (Self::Neighbor(peer), SwarmName::Exact(name)) => {
-                // An empty name is unknown. The network can also be the peer's own, as `proxy_web` is for the key
-                // `web`.
+                // The peer's network has this name, or an unknown one, which is empty. It can also be a network that
+                // the peer's stack creates, as the stack `proxy` creates `proxy_web` for its key `web`.
                 peer.names.iter().any(|(network, _)| network == name || network.is_empty())
                     || keys.iter().any(|it| has_key(name, it))
             }

@@ -79,8 +79,8 @@ impl Revert {
         if let Some(in_head) = &earlier.differing_in_head {
             differing.retain(|it| in_head.contains(it));
         }
-        // A commit is only half undone if one of the settings that it changed doesn't get its earlier value back. The
-        // image is exempt, because a revert can be built with a new tag.
+        // Find the commits that are *half undone*: at least one of their settings doesn't get its earlier value back,
+        // as after a badly resolved conflict. The image is exempt, because a revert can be built with a new tag.
         let is_kept = |path: &String| {
             path != IMAGE_PATH && earlier.updated.contains(path) && differing.contains(path)
         };
@@ -91,6 +91,7 @@ impl Revert {
             is_whole: replaces_all(&earlier.updated, service, new),
             updated: earlier.updated.clone(),
             differing,
+            // A commit reaches the swarm through a deploy, not through `docker service update`.
             follows_release: true,
             committed_spec: Some(earlier.spec.clone()),
         };

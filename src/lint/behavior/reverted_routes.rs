@@ -9,6 +9,7 @@ impl Reverts {
     ///
     /// `all` are the changes of routes that the deploy of the stack named `stack` causes.
     pub fn excuse(&self, lost: &RouteChange, all: &[RouteChange], stack: &str) -> bool {
+        // The route must belong to a service of this stack that the deploy reverts.
         let Some(key) = lost.key_in(stack) else { return false };
         let Some(revert) = self.of(key) else { return false };
 
@@ -19,6 +20,12 @@ impl Reverts {
             return false;
         }
 
+        // The route must go away because its settings get their earlier values back.
+        let configures_lost_route = |path: &str| configures(path, lost, stack);
+        if !revert.restores(configures_lost_route) {
+            return false;
+        }
+
         // A deploy that undoes only a part of a commit, as after a badly resolved conflict, may lose the route by
         // accident. It is only excused if the route that the commit had replaced comes back.
         let comes_back = |other: &RouteChange| {
@@ -26,9 +33,7 @@ impl Reverts {
                 && other.key_in(stack) == Some(key)
                 && revert.restores(|path| configures(path, other, stack))
         };
-        let configures_lost_route = |path: &str| configures(path, lost, stack);
-        revert.restores(configures_lost_route)
-            && (!revert.is_partial_for(configures_lost_route) || all.iter().any(comes_back))
+        !revert.is_partial_for(configures_lost_route) || all.iter().any(comes_back)
     }
 }
 

@@ -54,7 +54,8 @@ impl<'a> StackList<'a> {
         }
     }
 
-    /// Names the first `most` stacks, and counts the rest, even if their names would be shorter than the count.
+    /// Names the first `most` stacks, and counts the rest, as in `blog, shop and 2 more`. If all are environments of
+    /// one stack, it is named once: `shop (staging, production and 2 more)`.
     pub fn at_most(&self, most: usize) -> String {
         if self.0.len() <= most {
             return self.in_full();

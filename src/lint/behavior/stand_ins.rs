@@ -78,11 +78,12 @@ impl StandIns {
             Namespace(stack_name).key_of(name).is_some_and(|key| stack.service(key).is_some())
         };
 
+        // Map the name in each stand-in to the mark that reports show for it.
         let marks = [&stack.unknown.substitution_markers[..], old_marks].concat();
         let mut by_name = BTreeMap::new();
         for mark in &marks {
             let name = UnknownDeployInputs::name_of_mark(mark);
-            // A file can have both `__TAG__` and a real `${TAG}`.
+            // If a file has a real `${TAG}` besides the mark `__TAG__`, replacing the stand-in would rename that too.
             if !by_name.contains_key(&name) && !is_written(&format!("${{{name}}}")) {
                 // If the name means nothing else, it can be replaced even without `${}` around it.
                 let is_invented =
@@ -107,6 +108,7 @@ impl StandIns {
             marks.iter().filter(|it| substitution_markers::has_stand_in(vocabulary, it));
         let ambiguous = ambiguous_keys.map(str::to_owned).chain(ambiguous_marks.cloned()).collect();
 
+        // A service's key can have a mark too, as in `web-{{ zone }}`. Reports name it by its key or its full name.
         let services = keys.into_iter().flat_map(|(key, written)| {
             let full_names = (format!("{stack_name}_{key}"), format!("{stack_name}_{written}"));
             [(key.to_owned(), written), full_names]

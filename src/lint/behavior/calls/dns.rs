@@ -128,7 +128,8 @@ impl<'a> DnsMember<'a> {
         JoinedNetwork { key: Some(key), name, is_internal: is_internal(key, stack) }
     }
 
-    /// Returns the networks of a service of another stack, or only those on which it has the name `alias`.
+    /// Returns the networks of this service, which is the `neighbor` from another stack. With an `alias`, returns only
+    /// those on which it has that name.
     fn neighbor_networks(
         self,
         neighbor: &'a NeighborService,
@@ -352,9 +353,8 @@ impl<'a> Dns<'a> {
             found.extend(anywhere.find(|it| !DnsMember::from(*it).is_in_stack_of(caller)));
         }
 
-        // A caller in another stack may mean a service of its own stack, even one on a network that they don't share,
-        // which the lookups above can miss. So add all services of that stack, and leave it to `Candidate::new` to
-        // compare the names. Those already found are removed first, so that none is repeated.
+        // If the caller is in another stack, add all services of that stack, because it may mean one on a network that
+        // they don't share. Remove those that were already found, so that none is repeated.
         let mut members: Vec<_> = found.into_iter().map(DnsMember::from).collect();
         if let Home::Neighbor(stack, _) = caller.home {
             members.retain(|it| !it.is_in_stack_of(caller));
@@ -412,8 +412,9 @@ impl<'a> Dns<'a> {
                 Some(resolution) => resolution,
                 // Braces stand for something that is expanded later, such as MinIO's range `store{1...4}`.
                 None if host.contains('{') => HostResolution::Unknown,
-                // Such a task asks the name servers of its node.
+                // A task on the network `host` asks the name servers of its node instead of Docker's.
                 None if is_on_host && host.contains('.') => HostResolution::Outside,
+                // We can't tell whether those know a name without a domain.
                 None if is_on_host => HostResolution::Unknown,
                 None => self.look_up(caller, &networks, &DnsQuery::parse(&host, &networks)),
             };
@@ -427,11 +428,8 @@ impl<'a> Dns<'a> {
 
     /// Resolves a query that a caller on these `networks` sends to Docker's DNS server.
     ///
-    /// The first of these cases decides. A service with that name on a shared network answers. If something that we
-    /// can't see may answer, the result is `Unknown`. Otherwise, it is the service that was probably meant, such as a
-    /// `db` of the same stack on another network, so that a rule can report the missing network. The target's
-    /// `shares_network` tells that from an answer. Last, a domain is outside the swarm, and `without_service` judges
-    /// any other name.
+    /// If no service answers, the result can still be the service that was probably meant, so that a rule can report
+    /// that `web` calls `db` without sharing a network. The target's `shares_network` tells the two cases apart.
     fn look_up(
         &self,
         caller: DnsMember<'a>,
@@ -446,14 +444,16 @@ impl<'a> Dns<'a> {
         let targets: Vec<CallTarget> = candidates.into_iter().map(|it| it.target).collect();
         // Many stacks have a `db`, so that of another stack is only meant by its full name, `shop_db`.
         let is_meant = |it: &CallTarget| !it.is_in_other_stack || it.name == NameKind::Full;
+        // Such a `db` may still answer, if a network with an unknown name connects it to the caller.
+        if targets.iter().any(|it| !is_meant(it) && it.shares_network.is_none()) {
+            return HostResolution::Unknown;
+        }
+
+        // An alias such as `${NAME}` may be this name, but isn't taken to stand for a domain such as `example.com`.
+        // `open` has the services with such names.
         let may_have_alias =
             |it: &DnsMember| it.aliases().any(|name| it.could_be_called(name, query.name));
-        // Two things may still answer. One is another stack's `db`, if an unknown network may connect it to the caller.
-        // The other is an alias such as `${NAME}` (`open` has the services with such names), which isn't taken to stand
-        // for a domain such as `example.com`.
-        if targets.iter().any(|it| !is_meant(it) && it.shares_network.is_none())
-            || (self.index().open.iter().any(may_have_alias) && !query.is_domain())
-        {
+        if self.index().open.iter().any(may_have_alias) && !query.is_domain() {
             return HostResolution::Unknown;
         }
 

@@ -64,14 +64,15 @@ impl<'a> HiddenPlaces<'a> {
     /// Removes the port and the scheme of a call if they may come from a value that reports must hide, such as a secret
     /// variable or a file outside the repository.
     ///
-    /// If the host may come from there too, `reduce` also makes sure that it is only shown if it is the name of a
-    /// service.
+    /// If the host may be hidden too, `reduce` removes both and marks the call as a guess. Reports show a guess only if
+    /// its host is the name of a service.
     pub(super) fn apply(&self, call: &mut ServiceCall) {
         let span = call.place.span;
         match &call.file {
             // The address is in a config file outside the repository.
             Some(file) if self.configs.contains(file.path.as_str()) => reduce(call),
-            // The value isn't hidden, or the address is in the image, so that `span` is only where the image is named.
+            // Nothing is hidden in an ordinary value, or in the health check of an image, whose `span` is only where
+            // the image is named.
             None if call.source == CallSource::ImageHealthCheck || !self.contains(span) => {}
             // The whole file is hidden, or the host isn't written in it, and so may come from the hidden variable.
             None if self.files.contains(&span.source) || call.span.is_none() => reduce(call),
@@ -84,6 +85,7 @@ impl<'a> HiddenPlaces<'a> {
                     call.scheme.clear();
                 }
             }
+            // A config file of the repository is not hidden.
             Some(_) => {}
         }
     }

@@ -67,6 +67,7 @@ impl NeighborKey for CalledPort {
         let key = |host: &str, port: Option<u16>| {
             Some(Self {
                 number: port?.into(),
+                // A host without a domain, such as `db`, is rarely a node, so its calls are indexed separately.
                 has_domain: host.contains('.') || host == "localhost",
             })
         };
@@ -118,9 +119,9 @@ impl PublishedPort<'_> {
     /// A call to `10.0.0.5:5432`, the address of a node, needs the published port. A call to the service `db:5432`
     /// does not.
     pub(crate) fn users(self, stack: &Stack, calls: &[ServiceCall]) -> BTreeSet<PortUser> {
+        // Look up the services of other stacks that name this port.
         let mut called_ports = vec![CalledPort { number: self.published, has_domain: true }];
-        // `called_ports` are the keys for finding the services of other stacks that name this port. `has_domain` covers
-        // `localhost` and hosts with a dot. Any other host, as in `node1:5432`, can only match a node that is known.
+        // A host without a domain, as in `node1:5432`, can only be recognized as a node if the nodes are known.
         if !self.nodes.is_empty() {
             called_ports.push(CalledPort { number: self.published, has_domain: false });
         }
@@ -191,10 +192,12 @@ impl PublishedPort<'_> {
         let knows_addresses = self.nodes.iter().any(|it| !it.address.is_empty());
         // Any server can have the usual port of its program, but hardly the number that this stack has chosen.
         let is_custom_port = self.published != self.target && ![80, 443].contains(&self.published);
-        // No known node matches. An IP address can then be a node's only if the addresses of the nodes are unknown, and
-        // a public one only counts with a custom port. So does a name with a domain, which may point at a node.
         match address {
-            Some(address) => !knows_addresses && (address.is_private() || is_custom_port),
+            // If the addresses of the nodes are known, this is none of them.
+            Some(_) if knows_addresses => false,
+            // A private address is probably a node. A public one needs the custom port as evidence.
+            Some(address) => address.is_private() || is_custom_port,
+            // So does a domain such as `db.example.com`, which may point at a node.
             None => is_custom_port && host.contains('.'),
         }
     }

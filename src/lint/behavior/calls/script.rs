@@ -72,8 +72,9 @@ impl<'a> CommandScanner<'a> {
             self.read_command(command, text, &mut found);
         }
 
-        // A password can contain the operators of a shell, at which a URL was cut above. In `postgres://app:12&ab@db`,
-        // `app` then looks like a host, but the `@` after it shows that it is the user.
+        // The split above can cut a URL within its password. In `postgres://app:12&ab@db`, `app` then looks like a
+        // host, but the `@` after it shows that it is the user. `after_substitution` skips a password such as
+        // `$(cat /run/secrets/db)`, whose space and slashes would end the search for the `@`.
         let is_user = |end: usize| {
             let rest = after_substitution(&text[end..])
                 .split(|it: char| it.is_whitespace() || it == '/')

@@ -132,7 +132,7 @@ impl Reader<'_> {
         let service = self.caller.service;
         let ports = ports_by_prefix(service);
 
-        // The values of the shell differ between the machines that deploy.
+        // Skip a variable that takes its value from the shell, because that differs between the machines that deploy.
         for variable in service.environment.iter().filter(|it| !it.from_shell) {
             let Some(text) = &variable.value else { continue };
             let source = variable.env_file.map_or(CallSource::Variable, |_| CallSource::EnvFile);
@@ -142,7 +142,8 @@ impl Reader<'_> {
             let value_start = 0;
             self.setting(name, text, value_start, source);
 
-            // The port must be in the same file as the host, because one from another file may be private.
+            // Give the one address in `DB_HOST` the port in `DB_PORT`, if both are in the same file. Reports show the
+            // port, and another file may be private.
             if let ([call], Some(prefix)) =
                 (&mut self.calls[earlier_calls..], name.strip_suffix("HOST"))
             {
@@ -201,21 +202,25 @@ impl Reader<'_> {
     /// Records an `address` in `text` as a call of the service. `setting` is the variable or option that has it.
     fn add(&mut self, setting: &str, text: &Text, address: &AddressRanges, source: CallSource) {
         let name = setting.to_ascii_uppercase();
-        // `IMAGE=redis:7` only looks like `host:port`, and reports must not show any part of a secret.
-        if (name.contains("IMAGE") && address.scheme.is_empty()) || secret::is_secret_name(setting)
-        {
+        // `IMAGE=redis:7` only looks like `host:port`.
+        let is_image = name.contains("IMAGE") && address.scheme.is_empty();
+        // Reports show calls, and must not show any part of a secret.
+        if is_image || secret::is_secret_name(setting) {
             return;
         }
 
         let span = self.sources.and_then(|it| locate::span(text, &address.host, text.place, it));
-        // If an unset variable has left no `${…}` in the value, the host may be incomplete. Only keep it if the file
-        // has it as a whole word, which gives it a span.
-        if text.place.is_unset() && span.is_none() && known_start(text).is_none() {
+        // An unset variable can vanish from the value, so that `db${SUFFIX}` looks like `db`. The host is then only
+        // trusted if the file has it as a whole word, which gives it a span.
+        let has_vanished_variable = text.place.is_unset() && known_start(text).is_none();
+        if has_vanished_variable && span.is_none() {
             return;
         }
 
         let role = match source {
+            // A health check only ever connects, whatever its option is called.
             CallSource::HealthCheck | CallSource::ImageHealthCheck => AddressRole::Connect,
+            // `uvicorn --host web` listens there, although `--host` usually names a server to call.
             CallSource::Command | CallSource::Script
                 if listens_on(&text[address.host.clone()], setting, self.caller.service) =>
             {

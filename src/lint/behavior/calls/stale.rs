@@ -51,20 +51,22 @@ pub fn of_deploy(diff: &Diff, stack: &Stack, earlier: Option<&Stack>) -> Vec<Sta
         return Vec::new();
     }
 
-    // Without `--prune`, a service that leaves the file keeps running, and keeps its names. A deploy in ordered steps
-    // does prune it, but only after its callers are updated.
+    // Collect the names that go away while old tasks still run.
     let mut lost_names = lost_names(diff);
     lost_names.retain(|lost| {
-        let is_pruned =
-            || diff.changes().any(|it| it.outcome == Outcome::Delete && it.name == lost.service);
-        let is_left =
+        // Without `--prune`, a service that leaves the file keeps running, and keeps its names.
+        let keeps_running =
             diff.left.iter().any(|it| it.object == Object::Service && it.name == lost.service);
-        !(is_left || (diff.specs.facts.is_in_steps && is_pruned()))
+        // A deploy in ordered steps prunes a service only after its callers are updated.
+        let is_pruned_last = diff.specs.facts.is_in_steps
+            && diff.changes().any(|it| it.outcome == Outcome::Delete && it.name == lost.service);
+        !keeps_running && !is_pruned_last
     });
 
     let mut stale = Vec::new();
     for caller in &restarts {
         for call in dropped_calls(*caller, stack, earlier) {
+            // Only the old tasks make this call. `tasks.api` needs the same name as `api`.
             let host = call.host.trim_start_matches("tasks.");
             let reaches = |network: &str, name: &str| {
                 name.eq_ignore_ascii_case(host) && is_on(caller.old, network)
@@ -116,7 +118,8 @@ fn dropped_calls(
     dropped
 }
 
-/// Whether a server is known to listen on the port of a call before its update, but not after it.
+/// Whether a server is known to listen on the port of a call before its update, but not after it. `earlier` is the old
+/// version of the stack, if its files are known.
 fn loses_port(
     server: ServiceUpdate,
     call: &ServiceCall,
@@ -125,6 +128,7 @@ fn loses_port(
 ) -> bool {
     let Some(port) = call.port.map(u32::from) else { return false };
     let files = config_files(server.service, stack);
+    // A file such as `nginx.conf` can open ports too. If the old files aren't known, they are taken to be unchanged.
     let old_files =
         earlier.and_then(|it| Some(config_files(it.service(&server.service.name)?, it)));
 

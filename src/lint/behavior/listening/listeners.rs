@@ -145,6 +145,7 @@ impl Listeners {
     /// Adds the ports that variables and options make the program listen on, such as `PORT=3000` or `--bind :80`.
     /// Returns whether one of them replaces the default port of the image.
     fn read_settings(&mut self, service: &Named<Service>, stack: &Stack) -> bool {
+        // Settings are compared with each other, so their number is limited. The rest may open any port.
         let mut settings = ProgramSetting::all(service);
         self.is_incomplete |= settings.len() > MAX_SETTINGS;
         settings.truncate(MAX_SETTINGS);
@@ -160,7 +161,7 @@ impl Listeners {
         }
 
         let server = StockServer::of(service, stack);
-        let own_variables = server.as_ref().and_then(|it| it.program.port_variables.as_deref());
+        let image_variables = server.as_ref().and_then(|it| it.program.port_variables.as_deref());
         let mut replaces_default = false;
         for setting in &settings {
             // A well-known image may not read the variable at all, as PostgreSQL doesn't read `POSTGRES_PORT`.
@@ -168,6 +169,8 @@ impl Listeners {
             {
                 continue;
             }
+
+            // Skip a setting that has no port. `PORT=${PORT}` has one, although its number is unknown.
             let mut words = name_words(&setting.name);
             let takes_number = takes_port_number(&words);
             let ports = ports_in(&setting.value, takes_number);
@@ -177,10 +180,12 @@ impl Listeners {
             }
 
             words.retain(|it| !own_words.contains(it));
-            let is_of_image = own_variables.is_some_and(|it| it.contains(&setting.name));
-            let is_main = is_of_image || is_main_name(&words);
-            // `DB_PORT` is a port that the service calls, unless its image is known to listen on that variable.
-            if !is_of_image && describes_other_service(setting, &words, &settings, stack) {
+            // The image is known to listen on this variable, as PostgreSQL does on `PGPORT`.
+            let is_read_by_image = image_variables.is_some_and(|it| it.contains(&setting.name));
+            // The main port is the one that clients use, unlike `METRICS_PORT`.
+            let is_main = is_read_by_image || is_main_name(&words);
+            // `DB_PORT` is a port that the service calls.
+            if !is_read_by_image && describes_other_service(setting, &words, &settings, stack) {
                 continue;
             }
             // An env file often has the ports of all services, and those that the stack file publishes.
@@ -191,7 +196,7 @@ impl Listeners {
             // If the main port comes from an unknown value, the program may listen on any.
             self.is_incomplete |= is_main && (!setting.is_known() || ports.contains(&None));
             // An option such as `--port` replaces the default. A variable only does if the image is known to read it.
-            replaces_default |= is_of_image || (is_main && setting.is_argument());
+            replaces_default |= is_read_by_image || (is_main && setting.is_argument());
             self.known.extend(ports.into_iter().flatten().map(|port| Listener {
                 port,
                 source: ListenerSource::Setting(setting.name.clone()),

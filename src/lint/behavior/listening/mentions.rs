@@ -43,13 +43,15 @@ fn may_name_port_in(service: &Service, port: u32, counts: impl Fn(&str) -> bool)
 /// Whether a service that runs a well-known `program` certainly doesn't listen on `port`: it isn't one of the program's
 /// own ports, and nothing in the service could open it.
 pub(crate) fn lacks_port(service: &Service, program: &Program, port: u32) -> bool {
-    // A custom entrypoint, or a mounted file that the program reads, could set any port. `other_ports` says where the
-    // program takes its settings from, and is `None` if our list of its ports may be incomplete.
+    // We must see all settings of the program: a custom entrypoint or a mounted file could set any port.
     let has_all_settings = match program.other_ports {
+        // Our list of its ports may be incomplete.
         None => false,
+        // It has no config file, so only a file that a variable names counts.
         Some(Settings::Options) => {
             service.entrypoint.is_none() && !has_settings_file(service, program)
         }
+        // It reads files by itself, so anything but its data and its passwords counts.
         Some(Settings::Config | Settings::Plugins) => {
             service.entrypoint.is_none() && !has_files(service, program)
         }

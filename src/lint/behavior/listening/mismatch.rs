@@ -55,13 +55,15 @@ impl PortChange {
 
         let unanswered = after.iter().filter(|it| self.after.listeners.on(it.port).is_none());
         let mismatches = unanswered.filter_map(|port_use| {
-            // Only report a use that worked before, and for which we know where the program listens instead.
+            // Only report a use that reached a listener before the change.
             let old_port = port_use.predecessor(before, after)?.port;
             let matched = self.before.listeners.on(old_port)?;
+            // We must also know where the program listens after it: on the old port, or on one that replaces it.
             let listener = self.after.listeners.on(old_port).or_else(|| self.successor(matched))?;
-            // If no setting names a port, the listener is a *stand-in* that is inferred from a use, and `can_judge`
-            // limits what that proves. As an exception, a health check shows where the program listened until a first
-            // `PORT` moved it.
+
+            // If no setting names a port, the listener is a *stand-in*, which is only inferred from a use such as a
+            // health check. It can't confirm a use of its own kind, which `can_judge` checks. But a health check does
+            // show where the program listened until the change added a setting such as `PORT`.
             let gets_first_setting = matched.source
                 == ListenerSource::StandIn(UseKind::HealthCheck)
                 && matches!(listener.source, ListenerSource::Setting(_));
@@ -83,26 +85,28 @@ impl PortChange {
     fn successor(&self, lost: &Listener) -> Option<&Listener> {
         let listeners = || self.after.listeners.known.iter();
         let added = || listeners().filter(|it| self.before.listeners.on(it.port).is_none());
-        // A new main port replaces the old one, unless it is only inferred from a use (a stand-in). A port that was
-        // already in use isn't new either: it was open, although no file that we have read said so.
-        let is_new_main = |listener: &&Listener| {
-            lost.is_main
-                && listener.is_main
-                && !matches!(listener.source, ListenerSource::StandIn(_))
-                && self.before.uses.iter().all(|it| it.port != listener.port)
-        };
 
-        // A configuration file lists all ports, so the successor must be in one too, preferably with a new port.
+        // A file such as `nginx.conf` lists all ports, so the successor must be in one too, preferably with a new port.
         let is_in_file = |it: &&Listener| matches!(it.source, ListenerSource::Config { .. });
         if is_in_file(&lost) {
             return added().chain(listeners()).find(is_in_file);
         }
+
         // Prefer the same setting with another value. A health check that moves alone proves nothing, because many
         // programs answer it on a port of its own.
         let same_source = added().find(|it| it.source == lost.source && it.is_main == lost.is_main);
-        same_source
-            .filter(|it| !self.is_lone_health_check(it))
-            .or_else(|| added().find(is_new_main))
+        if let Some(listener) = same_source.filter(|it| !self.is_lone_health_check(it)) {
+            return Some(listener);
+        }
+
+        // Otherwise, only a new main port replaces the main port. One such as `METRICS_PORT` has another purpose.
+        added().find(|listener| {
+            // A stand-in is only inferred from a use, such as a published port.
+            let is_inferred = matches!(listener.source, ListenerSource::StandIn(_));
+            // A port that was already in use was open, although no file that we have read said so.
+            let was_open = self.before.uses.iter().any(|it| it.port == listener.port);
+            lost.is_main && listener.is_main && !is_inferred && !was_open
+        })
     }
 
     /// Whether only the health check uses the port of a listener. Many programs answer it on a port of its own.

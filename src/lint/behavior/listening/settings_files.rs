@@ -57,18 +57,21 @@ fn is_path_to(value: &str, target: &str) -> bool {
 
 /// Whether the command names a config file in the mount at `target`, as `redis-server /run/secrets/cache` does.
 fn is_named_by_command(target: &str, service: &Service, program: &Program) -> bool {
+    // Whether the mount holds the program's data directory, such as `/data` of Redis.
     let is_data = program.data.iter().any(|it| path_contains(target, &it.path));
     let words = command_line(service).flat_map(|it| it.split([' ', '\n', '=']));
     let words: Vec<_> = words.map(|it| it.trim_matches(['"', '\''])).collect();
 
     words.iter().enumerate().any(|(index, word)| {
         let Some((prefix, _)) = word.split_once(target) else {
-            // The data directory is usually the working directory too, so a relative `redis.conf` is in this mount.
+            // The word doesn't name the mount. But a relative `redis.conf` can still be in it, because the data
+            // directory is usually the working directory too.
             let is_config = CONFIG_EXTENSIONS.iter().any(|it| word.ends_with(it));
             return is_data && is_config && !word.starts_with('/');
         };
-        // The text before the path says what the file is for. A previous word with a slash is another path, not an
-        // option.
+
+        // The word has a path in the mount. The text before it, such as an option, says what the file is for. A
+        // previous word with a slash is another path, not an option.
         let option = words[..index].last().filter(|it| !it.contains('/')).unwrap_or(&"");
         let before = format!("{option} {prefix}").to_ascii_lowercase();
         // A secret after `--keyFile` or `$(cat` holds a credential and no settings, unless its name says otherwise.

@@ -8,18 +8,20 @@ use crate::behavior::traefik::route_change::public_name;
 
 type Addresses<'a> = BTreeMap<String, Vec<&'a Route>>;
 
-/// Groups routes by their addresses. A redirection counts only where nothing else answers.
+/// Groups routes by their addresses, such as `example.com/api`. The letter case of the host doesn't matter.
 fn by_address(routes: &[Route]) -> Addresses<'_> {
     let mut all = Addresses::new();
     for route in routes {
         let (host, path) =
             route.address.split_at(route.address.find('/').unwrap_or(route.address.len()));
-        // A variable can have another value in each stack.
+        // A variable can have another value in each stack, so `${HOST}` becomes `${shop:HOST}` in the key.
         let stack = route.owner.as_ref().map_or("", |it| &it.stack);
         let host = host.replace("${", &format!("${{{stack}:"));
         all.entry(host.to_ascii_lowercase() + path).or_default().push(route);
     }
 
+    // An address often has one router that serves it, and one that only redirects to HTTPS. The latter would look like
+    // a route without login or TLS, so it is kept only if nothing else answers.
     for routes in all.values_mut().filter(|routes| !routes.iter().all(|route| route.is_redirection))
     {
         routes.retain(|it| !it.is_redirection);
@@ -91,10 +93,8 @@ pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
         // A redirection to HTTPS that is merely left over doesn't count as serving the address.
         let after = after.filter(|it| still_answer(before, it)).map_or(&[][..], Vec::as_slice);
 
-        // If the same services answer, the address stays. If other services answer at exactly this address, it moves.
-        // Both cases go on to `losses`, which finds a lost login, filter or TLS. The two cases in between end the
-        // address, so there is nothing left to compare.
         if targets(before) == targets(after) {
+            // The same services answer, so the address stays.
             continued.extend(after.iter().map(|it| (&it.address, &it.target)));
         } else if before[0].is_redirection && before[0].requests.host.is_none() {
             // This route only redirected requests for any host to HTTPS. It served no site, so its loss isn't listed.
@@ -104,8 +104,10 @@ pub(super) fn compare(before: &[Route], after: &[Route]) -> Vec<RouteChange> {
             changes.push(RouteChange::new(RouteEvent::Goes, before[0], before, after));
             continue;
         } else {
+            // Other services answer at exactly this address.
             changes.push(RouteChange::new(RouteEvent::Moves, before[0], before, after));
         }
+        // The address is still served, but may have lost its login, its filter or TLS.
         changes.extend(losses(before, after));
     }
 
@@ -161,9 +163,11 @@ fn still_answer(before: &[&Route], after: &[&Route]) -> bool {
 
 /// Returns what an address that still has routes loses in a change, such as its login, its IP address filter or TLS.
 fn losses(before: &[&Route], after: &[&Route]) -> Vec<RouteChange> {
-    // One router is enough to serve an address or to give it TLS, and one is enough to get around a guard.
+    // One router is enough to serve an address or to give it TLS, so the best one counts. For a login or a filter, the
+    // weakest counts, because one router is enough to get around it.
     let best = |read: fn(&&Route) -> Presence| [before, after].map(|it| it.iter().map(read).max());
     let compared = [
+        // `presence` drops if it becomes uncertain whether Traefik reads the router.
         (RouteEvent::Goes, best(|it| it.presence)),
         (RouteEvent::LosesLogin, weakest_guards(before, after, |it| it.login)),
         (RouteEvent::LosesAddressFilter, weakest_guards(before, after, |it| it.filter)),

@@ -41,8 +41,9 @@ pub(super) fn check<'a>(
     // A middleware whose definition wasn't found counts if its name leaves no doubt, as `basic-auth` does.
     let has_login = route.login == Presence::Yes || names_middleware(guarded, &LOGINS, view);
     let has_filter = route.filter == Presence::Yes || names_middleware(guarded, &FILTERS, view);
-    // There must be a protection to bypass. A `ClientIP` in the rule only selects requests, and turns none away.
-    if !has_login && (!has_filter || route.requests.has_client_filter) {
+    // A `ClientIP` in the rule counts as a filter too. But it only selects requests, and turns none away.
+    let rejects_clients = has_filter && !route.requests.has_client_filter;
+    if !has_login && !rejects_clients {
         return None;
     }
     let protection = if has_login { "login" } else { "IP address filter" };

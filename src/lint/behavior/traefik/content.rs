@@ -23,8 +23,10 @@ use crate::behavior::traefik::fault::{FaultCertainty, FaultTopic, TraefikFault};
 use crate::behavior::traefik::template::{self, TemplateInfluence, TemplateMistake};
 use crate::masking::confidential::is_outside;
 
+const TOML: &str = ".toml";
+
 /// The endings of the files that Traefik reads, in the order in which it looks for them.
-pub(super) const ENDINGS: [&str; 3] = [".toml", ".yaml", ".yml"];
+pub(super) const ENDINGS: [&str; 3] = [TOML, ".yaml", ".yml"];
 
 /// The number of directories of routes that are listed for one proxy.
 const MAX_DIRECTORIES: usize = 256;
@@ -83,7 +85,7 @@ impl<'a> ContainerFiles<'a> {
         Self { mounts, has_unknown_target, may_render, builds, disk }
     }
 
-    /// Reads the file at an absolute path of the container.
+    /// Reads the file at an absolute path of Traefik's container. `input` says whether it has options or routes.
     ///
     /// The path is followed through the service's mounts to a file of the repository. Without a mount that may hold
     /// it, the file is `Absent`, though a custom image may still have it.
@@ -103,16 +105,16 @@ impl<'a> ContainerFiles<'a> {
         };
         let Some(bytes) = read_bytes(&source_path, self.disk) else { return PathContent::Unknown };
 
-        // Two flags say how far this text can be trusted. `is_rewritten`: a custom entrypoint or the deploy may edit
-        // the file, so a placeholder such as `${HOST}` may still be replaced, and a syntax error isn't certain.
-        // `is_rendered`: something other than Traefik may fill in its `{{ }}`, so they needn't be valid in Traefik's
-        // own templates. A config with a `template_driver` (`mount.is_template`) is rendered without being rewritten.
+        // A custom entrypoint or the deploy may edit the file, for example to replace `${HOST}`. Then a syntax error in
+        // it isn't certain.
         let is_rewritten = self.may_render || self.builds.rewrites(&source_path);
+        // Such a program, or Swarm for a config with a `template_driver`, may fill in its `{{ }}`. Then they needn't be
+        // valid in Traefik's own templates.
         let is_rendered = is_rewritten || mount.is_template;
         let source = TraefikFileSource {
             path: &source_path,
             place: mount.place,
-            is_toml: path.to_ascii_lowercase().ends_with(ENDINGS[0]),
+            is_toml: path.to_ascii_lowercase().ends_with(TOML),
             // Traefik runs every file of routes as a Go template, but not its file of options.
             is_template: is_rendered || input == TraefikTreeKind::Routes,
             is_final: !is_rewritten,
@@ -266,13 +268,17 @@ impl Reader<'_> {
         !self.source.is_final && (may_have_placeholders || parsed.tree.children.is_empty())
     }
 
-    /// Returns why Traefik refuses a file before it looks at its keys: a byte offset, a clause and the help.
+    /// Returns why Traefik refuses a file before it looks at its keys, or `None` if it doesn't.
+    ///
+    /// The result has the byte offset of the problem, which is 0 if it concerns the whole file, a clause such as "has a
+    /// syntax error", and the help.
     fn refusal_reason(&self, parsed: &ParsedTraefikFile) -> Option<(usize, String, &'static str)> {
         let TraefikNode { value, children, .. } = &parsed.tree;
         let is_option = |it: &TraefikNode| {
             it.value != TraefikValue::Null && TraefikKey::options().child(&it.name).is_some()
         };
         let is_scalar = !matches!(value, TraefikValue::None | TraefikValue::Null);
+        // The items of a list are children named `[0]`, `[1]` and so on.
         let is_list = children.iter().any(|it| it.is("[0]"));
 
         let (offset, problem, help) = if let Some(offset) = parsed.error {

@@ -119,7 +119,8 @@ fn meant(node: &TraefikNode, parent: &TraefikKey, names: &[&str]) -> Option<Stri
 }
 
 impl Decoder {
-    fn has(&self, key: &TraefikKey) -> bool {
+    /// Whether this kind of input has the `key`. Some keys exist only in labels, and some everywhere else.
+    fn input_has(&self, key: &TraefikKey) -> bool {
         key.scope
             != if self.input == TraefikTreeKind::Labels {
                 TraefikKeyScope::NotLabels
@@ -147,12 +148,13 @@ impl Decoder {
                 return false;
             }
 
-            match key.child(&child.name).filter(|it| self.has(it) && !child.name.is_empty()) {
+            // The name is empty after a stray dot, as in `routers..rule`.
+            match key.child(&child.name).filter(|it| self.input_has(it) && !child.name.is_empty()) {
                 Some(child_key) if !child_key.is_missing_in(self.version) => {
                     return self.decode_node(child, child_key);
                 }
                 Some(child_key) => self.faults.push(self.other_release_fault(child, child_key)),
-                // The section has more keys than our table lists.
+                // The section can have keys that our table doesn't list.
                 None if key.is_open => {}
                 None => self.faults.push(self.unknown_key_fault(child, key)),
             }
@@ -346,8 +348,10 @@ impl Decoder {
 
     /// Returns the names of the keys below `parent` that this version reads from this input.
     fn valid_names(&self, parent: &TraefikKey) -> Vec<&'static str> {
-        let valid =
-            parent.children.iter().filter(|it| self.has(it) && !it.is_missing_in(self.version));
+        let valid = parent
+            .children
+            .iter()
+            .filter(|it| self.input_has(it) && !it.is_missing_in(self.version));
         let valid = valid.filter(|it| {
             self.input != TraefikTreeKind::Labels || it.scope != TraefikKeyScope::Files
         });
@@ -369,6 +373,7 @@ impl Decoder {
             return fault.help("write `NAME=VALUE`, without spaces");
         }
 
+        // Check whether the key is merely in the wrong place: below one that takes a value, or after a name with a dot.
         let names = self.valid_names(parent);
         let meant = meant(node, parent, &names);
         let takes_no_keys = matches!(names[..], [] | ["*"]);
@@ -395,12 +400,14 @@ impl Decoder {
         // A slip is one wrong letter, or one missing section as in `loadbalancer.port`. No release adds such a key.
         let is_slip = is_slip_of_any(&node.name, names.iter().copied())
             || meant.as_ref().is_some_and(|it| it.contains('.'));
-        // Patches have added options with the names of keys of routes, such as `minVersion`, but no such labels.
+        // A key of routes that appears in the wrong section is misplaced too. That doesn't hold for options, because
+        // patches have added some with such names, such as `minVersion`.
         let is_key_elsewhere =
             self.input != TraefikTreeKind::Options && has_word(TraefikKey::routes(), node);
         let is_misplaced = is_rest_of_name || takes_no_keys || is_key_elsewhere;
         let looks_like_typo =
             is_slip || is_misplaced || meant.is_some() || resembles_a_key(node, &names);
+        // A release that is newer than our table may have added the key. A patch adds few keys, and a new series many.
         let is_certain_typo = match self.version.coverage(&LAST_READ) {
             TableCoverage::Complete => looks_like_typo,
             TableCoverage::LaterPatch => is_slip || is_misplaced,
@@ -412,7 +419,8 @@ impl Decoder {
         self.allow_for_later_releases(fault, node, looks_like_typo)
     }
 
-    /// Makes the fault of an unknown key less certain, as far as a release beyond the table may have that key.
+    /// Makes the `fault` of an unknown key less certain, because the key may be no typo: a release that is newer than
+    /// our table of keys may have added it.
     fn allow_for_later_releases(
         &self,
         mut fault: TraefikFault,
@@ -420,6 +428,7 @@ impl Decoder {
         looks_like_typo: bool,
     ) -> TraefikFault {
         let coverage = self.version.coverage(&LAST_READ);
+        // The table has every release that this image can mean, so only another Traefik could accept the key.
         if coverage == TableCoverage::Complete {
             return fault.cap_certainty(FaultCertainty::ForThisProxy);
         }
@@ -430,6 +439,7 @@ impl Decoder {
             return fault.unless_added_in(self.version, FaultCertainty::Likely);
         }
 
+        // The key may well be new, so only say what we know: the last release in the table lacks it.
         let checked = shown(last_known(self.version));
         fault.message = format!("Traefik {checked} has no option {}", backticked(&node.name));
         fault.effect = FaultEffect::Other(

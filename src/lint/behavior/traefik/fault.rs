@@ -90,6 +90,8 @@ pub(crate) struct TraefikFault {
 }
 
 impl TraefikFault {
+    /// Creates a fault that holds for every Traefik, and has no help yet. `topic` selects the rule that reports it,
+    /// `effect` is what Traefik does about it, and `at` is where the mistake is written.
     pub(crate) fn new(
         topic: FaultTopic,
         effect: FaultEffect,

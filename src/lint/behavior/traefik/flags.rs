@@ -191,7 +191,8 @@ impl RawOptions {
         value: &str,
         value_at: &TraefikLocation,
     ) {
-        // An option that is given again keeps its first spelling.
+        // An option that is given again keeps its first spelling. `insert` would keep the one that sorts first, and
+        // lowercase sorts last.
         let path = if self.tree.has(name) { name.to_ascii_lowercase() } else { name.to_owned() };
         let node = self.tree.insert(&path, name_at);
         node.value = match node.written() {

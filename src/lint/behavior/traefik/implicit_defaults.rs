@@ -89,7 +89,8 @@ fn check_has_service(
         return None;
     }
 
-    // Middlewares without a router count only for HTTP, and only if Traefik is known to read these labels.
+    // A service with only middlewares counts as one for HTTP, and needs that port. Report this only if Traefik is known
+    // to read these labels.
     let router_or_middleware = match first_in(TraefikSection::Routers) {
         Some(router) => router,
         None if protocol == TraefikProtocol::Http && entry.selection == ProviderSelection::Read => {

@@ -68,8 +68,8 @@ pub(super) fn check(
 fn faults_of_view(view: &ProxyView, stack: &Stack) -> (Vec<TraefikFault>, Vec<TraefikFault>) {
     let mut label_faults = faults_of_entries(view);
     let mut proxy_faults = Vec::new();
-    // `own_proxy` is the proxy if this view is to report on its options and files. It must run in this stack. A proxy
-    // can also have a second view, for the labels of containers, which would only repeat those faults.
+    // Only report on the options and files of a proxy that runs in this stack. It can have a second view, for the
+    // labels of containers, which would repeat those faults.
     let own_proxy =
         if view.has_own_proxy() && view.level == LabelLevel::Service { view.proxy() } else { None };
 

@@ -179,8 +179,8 @@ impl TraefikLabels {
         let written = written(&other.service.service);
         let read = || Arc::new(Self::read(written, version));
         match neighbors.labels() {
-            // A copy of a stack that is deployed with other variables has the same positions as the original, but no
-            // labels. The two must not share a cache entry.
+            // A neighbor that is a copy of the checked stack with other variables is given to us without its labels,
+            // but at the same position. So empty labels aren't cached, where they would hide the real ones.
             Some(shared) if !written.is_empty() => {
                 let known = shared.get_or_init(ByService::default);
                 let mut known = known.lock().unwrap_or_else(PoisonError::into_inner);

@@ -50,8 +50,8 @@ pub(crate) fn add<'a>(
     }
 }
 
-/// Returns the proxies by their names in the swarm. One that was exported from the swarm lacks its files, so a later
-/// description replaces an incomplete one.
+/// Returns the Traefik proxies of the `stacks` by their names in the swarm, such as `edge_traefik`. Each stack comes
+/// with its name, and the cache that holds its proxies.
 fn proxies_by_name<'a>(
     stacks: impl Iterator<Item = (&'a str, &'a DerivedCache)>,
 ) -> BTreeMap<String, &'a Arc<TraefikProxy>> {
@@ -60,6 +60,8 @@ fn proxies_by_name<'a>(
         for proxy in tables::cached_proxies(routing) {
             let known =
                 proxies.entry(Namespace(stack).qualify(&proxy.service.name)).or_insert(proxy);
+            // A stack can be given twice, and its export from the swarm lacks the proxy's files. So a later description
+            // replaces an incomplete one.
             if !known.is_complete() {
                 *known = proxy;
             }

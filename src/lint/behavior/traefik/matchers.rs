@@ -201,10 +201,11 @@ pub(super) fn check(router: TraefikObject, proxy: Option<&TraefikProxy>) -> Opti
         return Some(fault.help("join the hosts with `||`"));
     };
 
-    // The options that we couldn't read (`is_open`) can make Traefik 3 use the syntax of version 2.
+    // Options that we couldn't read (`is_open`) can make Traefik 3 use the syntax of version 2. A fault that depends on
+    // the version (`ForThisProxy`) is then only likely.
     let may_be_old = judge.syntax == Some(3) && proxy.is_some_and(|it| it.is_open);
     let is_doubtful = may_be_old && fault.certainty == FaultCertainty::ForThisProxy;
-    // A matcher has no fault in an unknown value.
+    // Values with unknown variables weren't checked, so the fault is in the known part of the rule.
     Some(fault.only_if(is_doubtful, FaultCertainty::Likely).in_known_part())
 }
 
@@ -307,6 +308,7 @@ impl<'a> Judge<'a> {
                 "write {}",
                 backticked_snippet(&single_matchers.collect::<Vec<_>>().join(" || "))
             );
+            // The rewritten rule is only offered for matchers of one value. Others, such as `Header`, take a name too.
             let help = if most == 1 { help } else { "use one matcher for each name".to_owned() };
             let fault = self
                 .disables(format!("Traefik 3 does not accept {} values in `{name}`", values.len()));

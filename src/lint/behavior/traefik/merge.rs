@@ -89,8 +89,7 @@ fn may_be_default(node: &TraefikNode) -> bool {
 /// Whether two Swarm services that both define the Traefik service `name` run different programs, so that balancing
 /// requests between them is a mistake.
 ///
-/// Two versions of one program can share it on purpose. They are in the same stack, and either share a router, or at
-/// most one of them has routers.
+/// Two versions of one program, such as `web-blue` and `web-green`, can share it on purpose.
 fn are_different_programs(one: &ProviderEntry, other: &ProviderEntry, name: &str) -> bool {
     let routers = |entry: &'_ ProviderEntry| {
         entry
@@ -101,13 +100,15 @@ fn are_different_programs(one: &ProviderEntry, other: &ProviderEntry, name: &str
     };
     let own = routers(one);
     let others = routers(other);
-    let are_versions =
+    // Versions are in the same stack, and don't each have routers of their own.
+    let shares_routers =
         own.is_empty() || others.is_empty() || own.iter().any(|it| others.contains(it));
+    let are_versions = one.stack == other.stack && shares_routers;
     // Ignore a Traefik service that doesn't lead to the tasks, such as one that exists only because a port is required.
     let leads_to_tasks = [one, other]
         .iter()
         .any(|entry| entry.labels.balancers().any(|balancer| balancer.name() == name));
-    leads_to_tasks && (one.stack != other.stack || !are_versions)
+    leads_to_tasks && !are_versions
 }
 
 /// Returns the conflict of the router, middleware or service `own` with another definition of the same name.
@@ -208,17 +209,20 @@ fn conflict(
     Some(between(fault, claim, other, stack).only_if(!is_sure, FaultCertainty::Likely))
 }
 
-/// Says that `holder` also defines an object of `entry`.
+/// Returns the message for a router, middleware or Traefik service (`object`) that two Swarm services define, `entry`
+/// and `holder`. `is_different` says whether their definitions differ.
 fn conflict_message(
     object: TraefikObject,
     entry: &ProviderEntry,
     holder: &ProviderEntry,
     is_different: bool,
 ) -> String {
+    // A plain "service" would be taken for a Swarm service.
     let owner = if object.section == TraefikSection::Services { "Traefik " } else { "" };
     let what = format!("the {owner}{} {}", object.section.noun(), backticked(object.name()));
     let both = format!("{} and {}", backticked(&holder.service), backticked(&entry.service));
 
+    // `stack` is `None` for a service of the checked stack.
     match &holder.stack {
         Some(name) => format!("the stack {} also defines {what}", backticked(name)),
         None if is_different => format!("{both} define {what} differently"),
@@ -226,12 +230,14 @@ fn conflict_message(
     }
 }
 
-/// Returns the help for a conflict. `key` is one in which the definitions differ.
+/// Returns the help for a router, middleware or Traefik service (`object`) whose name another service defines too.
+/// `entry` has its labels, and `key` is one in which the two definitions differ.
 fn conflict_help(object: TraefikObject, entry: &ProviderEntry, key: Option<&str>) -> String {
     let is_router = object.section == TraefikSection::Routers;
     let mut routers = entry.labels.of_protocol(object.protocol, TraefikSection::Routers);
 
-    // Under a new name, this stray label would be a router without a rule.
+    // Renaming alone would leave a router without a rule. If the service has another router with one, the labels are
+    // probably left over from a copy and belong to that router, unless they set up a separate one.
     if is_router
         && !object.node.has("rule")
         && let Some(meant) = routers.find(|it| it.node.has("rule"))

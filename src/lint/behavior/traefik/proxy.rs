@@ -115,7 +115,7 @@ impl TraefikProxy {
         // With `traefik:${TAG:-v3.1}`, the deploy may choose another version than the default.
         let is_default_tag = version.major().is_some()
             && service.image.iter().any(|it| !is_certain(it.place, stack));
-        // Such a proxy can share a network with other stacks although it lists none.
+        // A proxy without `networks` is on `default`. Other stacks can share that if it is external or has a `name`.
         let is_on_named_default = service.networks.is_empty()
             && network(stack, "default")
                 .is_some_and(|it| it.external.is_some() || it.value.name.is_some());
@@ -153,7 +153,8 @@ impl TraefikProxy {
         }
     }
 
-    /// Returns the options of the file, else of the command, else of the variables.
+    /// Returns the options that Traefik uses: those of its file, or else the `flags` of its command, or else its
+    /// `TRAEFIK_` variables.
     ///
     /// Traefik uses only one of these sources. With a mounted `/etc/traefik/traefik.yml`, a flag such as `--api` has
     /// no effect, so the ignored sources are reported. This also sets `form`, so that advice uses the syntax of the
@@ -268,8 +269,8 @@ impl TraefikProxy {
                 // Only the public image certainly lacks a named file that is not mounted.
                 PathContent::Absent if self.is_stock && !has_unknown_part(&path) => continue,
                 PathContent::Possible if !is_named => {
-                    // Remember the first such path, and search on. It has the ending `.toml`, which is tried first, but
-                    // is listed in `unread` with `.yml`.
+                    // Remember the first such path, and search on. Its ending is just the first that is tried, `.toml`,
+                    // so name it with `.yml` for the user.
                     let [toml, _, yml] = ENDINGS;
                     possible_path.get_or_insert(path.replace(toml, yml));
                     continue;

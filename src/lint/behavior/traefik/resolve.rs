@@ -152,6 +152,7 @@ impl ProxyView {
         let mut next = 0;
         let mut seen = FxHashSet::from_iter([start.id()]);
 
+        // `parts.known` is also the queue of a breadth-first search, and `next` is the position in it.
         while next < MAX_VISITED
             && let Some(&user) = parts.known.get(next)
         {
@@ -161,6 +162,7 @@ impl ProxyView {
                 let TraefikReference { section, name, .. } = reference;
                 match self.find(user.object.protocol, section, name, is_in_file).next() {
                     Some(it) if seen.insert(it.id()) => parts.known.push(it),
+                    // A definition can be used twice. It is only a cycle if that leads back to the start.
                     Some(it) => parts.is_cycle |= it.id() == start.id(),
                     None => parts.unknown.push(reference),
                 }

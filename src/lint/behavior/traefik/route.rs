@@ -190,6 +190,8 @@ impl ProxyView {
     ) -> Vec<TraefikFault> {
         // A report names a conflict only once, but here both of its sides need the fault.
         let is_report = false;
+        // Labels can have faults of their own. One that drops them all affects each of their definitions. Any other may
+        // explain a lost route, but must not disable this router as a certain outage would.
         let may_affect_part =
             |it: &&TraefikFault| it.effect == FaultEffect::DropsService || !it.is_outage();
 
@@ -197,8 +199,7 @@ impl ProxyView {
         for part in &parts.known {
             faults.extend(judge::check(*part, self, stack));
             faults.extend(merge::check(*part, self, stack, is_report));
-            // A definition from labels has an `entry`, whose faults count too, such as a typo that drops all its
-            // labels.
+            // Only a definition from labels has an `entry`.
             let of_labels = part.entry.iter().flat_map(|it| &it.labels.faults);
             faults.extend(of_labels.filter(may_affect_part).cloned());
         }
@@ -281,11 +282,6 @@ impl ProxyView {
     /// A route has what is compared before and after a deploy: its address, target, login, client filter and TLS.
     /// Entry points matter because their `http` options apply to every HTTP router on them. `parts` has the definitions
     /// that the router uses (`known`), and the names that didn't resolve (`unknown`).
-    ///
-    /// Two fields describe redirects. `is_redirection` means that the route serves no content: it sends plain HTTP on
-    /// to HTTPS, or leads to `noop@internal`. The comparison ignores it if a route with content has the same address.
-    /// `may_lead_away` is weaker: some requests may go to another URL. Such a route is compared as usual, but isn't
-    /// reported as a new way around a login.
     fn route(
         &self,
         router: TraefikDefinition,
@@ -306,25 +302,25 @@ impl ProxyView {
         let may_have_tls = self.proxy().is_none_or(|it| it.is_open)
             && !matches!(listed_entry_points(object), "web" | "http");
 
-        // The name of a middleware that we cannot see, such as `https-redirect@file`, doesn't say where it redirects
-        // to, so it counts for both fields. On a router without TLS, it is taken to redirect to HTTPS. On one with TLS,
-        // the clients already use HTTPS, so just `may_lead_away` remains.
+        // A route without TLS that only sends its clients on to HTTPS serves no content. If we can't see a middleware,
+        // a name such as `https-redirect@file` is taken to mean that.
         let has_unknown_redirect = parts.unknown.iter().any(|it| it.name.contains("redirect"));
         let middleware_redirects =
             has_unknown_redirect || parts.middlewares().any(|it| it.is("redirectscheme"));
         let entry_points_redirect =
             !points.is_empty() && points.iter().all(|it| point_has(it, "http.redirections"));
         let leads_to_https = !has_tls && (middleware_redirects || entry_points_redirect);
+        // Other redirects may send only some requests to another URL. Such a route isn't reported as a new way around a
+        // login.
         let may_lead_away =
             has_unknown_redirect || parts.middlewares().any(|it| it.is("redirectregex"));
 
         let is_read = entry.is_none_or(|it| it.selection == ProviderSelection::Read);
         let filter_in_rule = if requests.has_client_filter { Presence::Yes } else { Presence::No };
         let target = self.target_of(router, service, stack_name);
-        // `uses_file` says that the route depends on the proxy's own configuration: a definition from a file, which has
-        // no `entry`, or the `http` options of an entry point, even if those are flags. If a change makes that
-        // configuration unreadable, the route may seem to lose something that it still has, so `Comparison::explain`
-        // checks this flag.
+        // Record whether the route depends on the proxy's own configuration: a definition from a file, which has no
+        // `entry`, or the `http` options of an entry point. If a change hides that configuration from us, the route may
+        // seem to lose something that it still has.
         let uses_file = parts.known.iter().any(|it| it.entry.is_none())
             || points.iter().any(|it| point_has(it, "http"));
 
@@ -332,6 +328,7 @@ impl ProxyView {
             rule: object.node.child("rule").map_or("", TraefikNode::written).to_owned(),
             address: address(object, &requests, points),
             target: target.map_or_else(|| service.to_owned(), |it| it.full_name()),
+            // `noop@internal` is Traefik's dummy service, for a router that serves no content.
             is_redirection: service == "noop@internal" || leads_to_https,
             presence: if is_read { Presence::Yes } else { Presence::Maybe },
             login: has_guard(parts, LOGIN),
@@ -440,7 +437,8 @@ pub fn of_spec(spec: &ServiceSpec) -> Vec<Route> {
     RoutingTable::new(&[], &[member], "", &Stack::default()).routes
 }
 
-/// Returns the routes of the swarm that `service` serves as a proxy, and only on this port of its container.
+/// Returns the routes that a Traefik `service` serves only on this `port` of its container, and that would be lost if
+/// the port weren't published. The routes of other stacks count too.
 pub(crate) fn on_port(service: &Named<Service>, port: u32, stack: &Stack) -> Vec<Route> {
     /// The port of Traefik's own entry point, which routers do not use by default.
     const DASHBOARD: u32 = 8080;

@@ -38,11 +38,12 @@ impl RouteChange {
     /// Hides the possible secrets of a running swarm in this change, by applying `mask` to the route's rule and to the
     /// path of its address. The host stays readable.
     pub fn mask_running_values(&mut self, mask: impl Fn(&str) -> String) {
-        // Unless the route is new, its address comes from the swarm. Cut off a path that may be a token.
+        // Unless the route is new, its address comes from the swarm. `public_name` cuts off a path that may be a token.
         if self.change != RouteEvent::Appears && public_name(&self.route) != self.route.address {
             self.address = public_name(&self.route);
         }
         let rule = mask(&self.route.rule);
+        // The path comes from the rule, so it has no secret if the rule has none.
         if rule == self.route.rule {
             return;
         }
@@ -131,6 +132,7 @@ pub fn of_deploy(
         if name == diff.name { prunes } else { others.is_some_and(|it| it.pruned.contains(name)) }
     };
     let mut changes = between(&old, new, &is_pruned);
+    // If the swarm had no Traefik so far, no route was served, and none can be lost.
     if starts_first_proxy(diff, stack) {
         changes.retain(|change| !change.is_loss());
     }
@@ -210,10 +212,11 @@ impl<'s, 'a> Comparison<'s, 'a> {
     /// Builds the routing tables of a swarm before and after a change, without the routes that would falsify their
     /// comparison.
     fn new(old: &'s RoutingState<'a>, new: &'s RoutingState<'a>) -> Self {
-        // If no Traefik in sight reads the labels, a table assumes one elsewhere, and has routes without a `proxy`.
-        // Those are not served if the change itself makes an existing Traefik read labels, or removes the last reader.
-        // A reader that the change turns into another program (`was_replaced`) may still serve them.
+        // If no known Traefik reads the labels of services, a table assumes one elsewhere, and has routes without a
+        // `proxy`. That assumption is wrong for the old side if the change makes an existing Traefik read them.
         let starts_reading = !old.has_reader() && new.has_reader() && !old.proxies.is_empty();
+        // It is wrong for the new side if the change removes the last reader. But if Traefik's service just gets
+        // another image, that program may still serve the routes.
         let was_replaced = new.proxies.is_empty()
             && old.proxy_ids().iter().any(|it| new.services.contains_key(it));
         let stops_reading = old.has_reader() && !new.has_reader() && !was_replaced;
@@ -281,17 +284,20 @@ impl<'s, 'a> Comparison<'s, 'a> {
             change.faults.insert(RouteFault::UnconfirmedName(owner.service.clone()));
         }
 
-        // The route has only gone out of sight if three things hold: none of its services was edited, the loss is
-        // uncertain or the route depends on the proxy's own configuration (`uses_file`), and we can't read all of the
-        // new proxy's configuration.
-        let may_depend_on_proxy = *uses_file || !change.certain;
-        let is_out_of_sight = edited.is_none() && may_depend_on_proxy && self.has_unread_proxy();
-        // Even then, an address is really gone if a known fault disables it. `NoProvider` doesn't count if the proxy's
-        // service now runs another program (`was_replaced`), which may still serve the address.
+        // An address is really gone if a known fault disables it. `NoProvider` doesn't count if the proxy's service
+        // gets another program (`was_replaced`), which may still serve the address.
         let is_disabled =
             faults.iter().any(|it| !self.was_replaced || *it != RouteFault::NoProvider);
-        let goes_by_fault = change.change == RouteEvent::Goes && is_disabled;
-        !is_out_of_sight || goes_by_fault
+        if change.change == RouteEvent::Goes && is_disabled {
+            return true;
+        }
+
+        // If none of the route's services was edited, the loss may only come from a part of the proxy's configuration
+        // that we can't read. That can affect a route that uses it (`uses_file`), or one whose loss is uncertain
+        // anyway.
+        let may_depend_on_proxy = *uses_file || !change.certain;
+        let is_out_of_sight = edited.is_none() && may_depend_on_proxy && self.has_unread_proxy();
+        !is_out_of_sight
     }
 
     /// Whether a proxy may have routes after the change that its table lacks.

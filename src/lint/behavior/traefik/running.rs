@@ -50,7 +50,8 @@ pub(super) fn proxies(
             Some(current) => with_settings_of(current, old),
             None => Named { name: unplaced(key), value: old },
         };
-        // The proxies of the stack file must pass this test too, so that both sides of the comparison agree.
+        // Recognize a proxy exactly as for the stack file, so that it doesn't appear on only one side of the
+        // comparison.
         if !is_traefik(&service) {
             continue;
         }
@@ -62,8 +63,10 @@ pub(super) fn proxies(
     proxies
 }
 
-/// Reads a Traefik from its running `spec` alone, as for one that another repository deploys. Returns `None` if it has
-/// its options in a file on the nodes.
+/// Reads a Traefik from its running `spec` alone, as for one that another repository deploys. `configs` returns the
+/// content of a config in the `swarm`.
+///
+/// Returns `None` if it mounts its file of options from the nodes, because the swarm doesn't have that content.
 pub(super) fn proxy_of_spec(
     spec: &ServiceSpec,
     swarm: &DeployedState,

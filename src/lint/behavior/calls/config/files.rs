@@ -40,8 +40,9 @@ pub struct MountedConfig {
 /// Returns the configuration files that a service gets as configs, or mounts from the repository.
 ///
 /// These files name the hosts that the service calls. For example, the mount `./nginx:/etc/nginx` gives
-/// `nginx/nginx.conf` and each `.conf` file in `nginx/conf.d`. `list_directory` returns the names of the files in a
-/// directory of the repository.
+/// `nginx/nginx.conf` and each `.conf` file in `nginx/conf.d`. `named_targets` are further paths in the container to
+/// try, such as the files that Traefik's options name. `list_directory` returns the names of the files in a directory
+/// of the repository.
 fn find_config_files(
     service: &Service,
     stack: &Stack,
@@ -50,7 +51,7 @@ fn find_config_files(
 ) -> Vec<MountedConfig> {
     let mounts = ContainerMounts::of(service, stack);
     let mut found = Vec::<MountedConfig>::new();
-    // Nothing that the container sees comes from a file that we could read.
+    // A mount has a `source` only if we can read its content, unlike a named volume or a secret.
     if mounts.all.iter().all(|it| it.source.is_none()) {
         return found;
     }
@@ -68,13 +69,13 @@ fn find_config_files(
         }
     };
 
-    // If a whole directory such as `/etc/nginx` is mounted, no target names the file. So the usual paths are tried too,
-    // and the `named_targets` of options.
+    // If a whole directory such as `/etc/nginx` is mounted, no target names the file. So the usual paths are tried too.
     let mounted = mounts.all.iter().map(|it| it.target.as_str());
     let named = named_targets.iter().map(String::as_str);
     mounted.chain(USUAL_PATHS.iter().copied()).chain(named).for_each(&mut add_if_config);
 
-    // nginx and Grafana also load all files with a certain ending from some directories.
+    // nginx and Grafana also load all files with a certain ending from some directories. Hidden files are skipped, as
+    // nginx's pattern `*.conf` skips them.
     let data_sources = grafana::data_source_directory(service);
     let grafana_directories = [".yaml", ".yml"].map(|ending| (data_sources.as_str(), ending));
     for (directory, ending) in grafana_directories.into_iter().chain(OF_NGINX) {

@@ -55,7 +55,8 @@ fn add_job<'a>(reading: &mut ConfigReading<'a>, content: &'a str, job: &Node) {
     }
 }
 
-/// Adds the address in `node`, as it is written in `content`.
+/// Adds the address in the YAML `node`, as it is written in the file's `content`. `setting` is the key that has it, and
+/// `balancing` says whether Prometheus must reach each task behind it.
 fn add_address<'a>(
     reading: &mut ConfigReading<'a>,
     content: &'a str,
@@ -69,6 +70,7 @@ fn add_address<'a>(
     {
         reading.add(setting, address);
     }
+    // This is one upstream, or none if `add` has left the address out because its host has a variable.
     for added in &mut reading.upstreams[start..] {
         added.balancing = balancing;
     }

@@ -60,9 +60,11 @@ struct Reader<'a> {
 /// Parses one of Traefik's YAML or TOML files into a tree. Also records where it has mistakes for which Traefik would
 /// refuse it, such as a repeated key or a date without quotes.
 pub(crate) fn parse(content: &str, source: TraefikFileSource) -> ParsedTraefikFile {
+    // Lines are counted by `\n`, unless the file only has the `\r` of classic Mac OS.
     let line_break = if content.contains('\n') { b'\n' } else { b'\r' };
     let breaks = memchr::memchr_iter(line_break, content.as_bytes()).collect();
     let reader = Reader { content, source, path: source.path.into(), breaks };
+    // The `{{ … }}` of a template are not valid syntax, so they are overwritten first.
     let text = if source.is_template { without_actions(content) } else { content.into() };
     if source.is_toml {
         return reader.parse_toml(&text);
@@ -70,6 +72,7 @@ pub(crate) fn parse(content: &str, source: TraefikFileSource) -> ParsedTraefikFi
 
     let document = yaml::parse(SourceId::default(), &text);
     let error = document.errors.first();
+    // A mistake only counts in the sections that Traefik certainly reads.
     let find = |is_wanted| {
         SECTIONS.iter().find_map(|it| first_in_yaml(document.root.get(it)?, is_wanted, 0))
     };
@@ -129,7 +132,11 @@ fn tables(text: &str) -> Vec<&str> {
     bounds.windows(2).map(|it| &text[it[0]..it[1]]).collect()
 }
 
-/// Whether TOML is valid, except that headers and dotted keys fill the same table. Traefik's parser accepts that.
+/// Whether the only mistake in a TOML `text` is that it fills a table in two ways, with a header such as
+/// `[http.routers]` and with dotted keys such as `routers.web.rule` under `[http]`. Our parser refuses that, but
+/// Traefik's accepts it.
+///
+/// So each part from one header to the next must parse alone, and no header or value may occur twice.
 fn only_reopens_tables(text: &str) -> bool {
     let mut headers = BTreeSet::new();
     let mut values = BTreeSet::new();
@@ -140,6 +147,7 @@ fn only_reopens_tables(text: &str) -> bool {
             continue;
         }
 
+        // Spaces and quotes don't make another header: `[ "http" ]` repeats `[http]`.
         let header = part.trim_start().strip_prefix('[').and_then(|it| it.split(']').next());
         let is_repeated = header.is_some_and(|it| !headers.insert(it.replace([' ', '"'], "")));
         if is_repeated || !add_values(table.get_ref(), "", part, &mut values) {
@@ -168,8 +176,8 @@ pub(crate) fn is_action(line: &str) -> bool {
     line.trim().starts_with("{{") && line.trim().ends_with("}}")
 }
 
-/// Overwrites the actions of a Go template, such as `{{ env "HOST" }}`, and keeps all offsets. A line that has
-/// only an action becomes blank.
+/// Overwrites the actions of a Go template, such as `{{ env "HOST" }}`, so that the rest parses as YAML or TOML. The
+/// text keeps its length, so offsets stay valid for the original.
 fn without_actions(content: &str) -> Cow<'_, str> {
     if !content.contains("{{") {
         return content.into();
@@ -177,6 +185,7 @@ fn without_actions(content: &str) -> Cow<'_, str> {
 
     let mut text = String::with_capacity(content.len());
     for mut line in content.split_inclusive(['\n', '\r']) {
+        // A line such as `{{ end }}` becomes blank. Within a key or a value, letters keep the line valid.
         let filler = if is_action(line) { " " } else { "x" };
         while let Some((before, after)) = line.split_once("{{")
             && let Some((action, rest)) = after.split_once("}}")

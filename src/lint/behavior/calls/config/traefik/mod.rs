@@ -43,7 +43,8 @@ fn read_service<'a>(service: &TraefikNode, content: &'a str, reading: &mut Confi
     // The items of a list are named `[0]`, `[1]` and so on.
     let items = servers.iter().flat_map(|it| &it.children).filter(|it| it.name.starts_with('['));
 
-    // An address is also taken if it is written directly under `servers`, or under the service.
+    // The `url` belongs in an item of the list. One that is misplaced, directly under `servers` or under the service,
+    // is read too.
     for node in items.chain(servers).chain([service]) {
         // Traefik expects keys here. A plain value may hide an address, so record it as not understood.
         if !matches!(node.value, TraefikValue::None | TraefikValue::Null) {
