@@ -77,6 +77,7 @@ impl<'a> UnmountedPath<'a> {
 
         let before = path_settings(ProgramSetting::all(&update.earlier_service()));
         let paths = unmounted.into_iter().filter_map(|setting| {
+            // Only a setting that existed before, with a path on a volume, bind mount, config or secret, loses files.
             let old_path = predecessor(setting, &before, &after)?.value.clone();
             let old_mount = lasting_mount(update.old, &old_path);
             let was_mounted = old_mount.is_some() || has_file_object(update.old, &old_path);

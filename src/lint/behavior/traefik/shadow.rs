@@ -110,19 +110,21 @@ pub(super) fn check(view: &ProxyView, stack: &Stack) -> Vec<TraefikFault> {
         }
     }
 
-    let fault_of_router = |(at, own): (usize, &Router)| {
-        // A router that takes all requests of this one must also have its first host.
-        let others = by_host.get(own.requests.first()?.host.as_deref()?)?;
-        let others: Vec<_> =
-            stack.context.exceeded_limits.take(Limit::RoutersOfHost, others).collect();
-        let mut covering = others.iter().map(|it| (**it, &routers[**it]));
-        let shadowed = covering.find_map(|(index, other)| {
+    let fault_of_router = |(own_index, own): (usize, &Router)| {
+        // Only routers for the same hosts are compared, so the first host is enough to find the rivals.
+        let rivals = by_host.get(own.requests.first()?.host.as_deref()?)?;
+        let rivals: Vec<_> =
+            stack.context.exceeded_limits.take(Limit::RoutersOfHost, rivals).collect();
+        let mut indexed_rivals = rivals.iter().map(|it| (**it, &routers[**it]));
+        let shadowed = indexed_rivals.find_map(|(rival_index, other)| {
+            // `rank` is the priority that Traefik uses, whether or not a label sets it.
             let takes_all = other.rank() >= own.rank() && other.covers(own);
-            if takes_all { fault(own, other, index < at, stack) } else { None }
+            let is_defined_later = rival_index < own_index;
+            if takes_all { fault(own, other, is_defined_later, stack) } else { None }
         });
-        shadowed.or_else(|| bypass::check(own, others.iter().map(|it| &routers[**it]), view))
+        shadowed.or_else(|| bypass::check(own, rivals.iter().map(|it| &routers[**it]), view))
     };
-    // The services of the checked stack have no `stack`.
+    // Routers of other stacks, which have a `stack`, only count as rivals.
     let own = routers.iter().enumerate().filter(|(_, router)| router.entry.stack.is_none());
     own.filter_map(fault_of_router)
         .chain(view.routers().filter_map(|it| takes_all_ports(it, view)))

@@ -15,7 +15,7 @@ const REMOVED: [&str; 4] =
     ["experimental.http3", "pilot", "providers.docker.swarmmode", "tracing.jaeger"];
 
 /// The options that both the Docker and the Swarm provider have, spelled as in Traefik's manual.
-const OF_BOTH: [&str; 5] =
+const OPTIONS_OF_BOTH_PROVIDERS: [&str; 5] =
     ["constraints", "defaultRule", "endpoint", "exposedByDefault", "network"];
 
 /// Where an entry point listens.
@@ -170,16 +170,16 @@ fn check_addresses(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
 
 /// Returns the fault of an entry `point` that listens on the same `port` as an `earlier` one, which keeps Traefik from
 /// starting. An example is `:8080` next to `api.insecure`, for which Traefik opens that port itself.
-///
-/// Returns `None` if `point` has the option `reusePort`, or isn't written in the options.
 fn shared_port_fault(
     point: &EntryPoint,
     earlier: &EntryPoint,
     port: u16,
     proxy: &TraefikProxy,
 ) -> Option<TraefikFault> {
+    // The fault points at an address that the user wrote.
     let options = point.options?;
     let address = options.get("address")?;
+    // `reusePort` lets several listeners share a port.
     if options.has("reuseport") {
         return None;
     }
@@ -233,7 +233,7 @@ fn check_providers(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
         return;
     }
 
-    for name in OF_BOTH.into_iter().filter(|it| !swarm.has(it)) {
+    for name in OPTIONS_OF_BOTH_PROVIDERS.into_iter().filter(|it| !swarm.has(it)) {
         let Some(option) = docker.child(name) else { continue };
         let value = option.written();
         // The Swarm provider's defaults are to expose services and to use a local socket, so such values lose nothing.
@@ -242,9 +242,10 @@ fn check_providers(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
             continue;
         }
 
-        // With `--providers.docker=true`, or a section in a file, the option may really be meant for containers. The
-        // fault is then only possible, except for `exposedByDefault`, whose absence exposes the swarm's services.
+        // With `--providers.docker=true`, or a section in a file, the option may really be meant for containers.
         let wants_containers = docker.text().is_some() || docker.name_at.file().is_some();
+        // A missing `exposedByDefault` is a fault even then, because it exposes the swarm's services.
+        let may_be_intended = wants_containers && name != "exposedByDefault";
         let message =
             format!("`providers.docker.{name}` does not apply to the services of the swarm");
         let fault = TraefikFault::new(
@@ -253,8 +254,7 @@ fn check_providers(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
             &option.value_at,
             message,
         );
-        let fault =
-            fault.only_if(wants_containers && name != "exposedByDefault", FaultCertainty::Possible);
+        let fault = fault.only_if(may_be_intended, FaultCertainty::Possible);
 
         let side_effect = match name {
             "constraints" => "; Traefik then drops the services without these labels",

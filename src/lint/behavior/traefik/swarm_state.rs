@@ -162,24 +162,29 @@ impl<'a> RoutingState<'a> {
         rest
     }
 
-    /// Returns the swarm before a deploy of only this stack, and gives the other stacks of both sides the labels
-    /// with which they run. `earlier` has the proxies that the stack had before.
+    /// Returns the state of the swarm before the deploy in `diff`, so that its routes can be compared with those of
+    /// `self`, the state after it. `earlier` has the proxies that the stack had before.
+    ///
+    /// It also corrects `self`, which was built from files. The deploy leaves other stacks alone, so if `diff` has a
+    /// real swarm, both states get their services as they run there.
     pub fn before(&mut self, diff: &Diff, earlier: &DerivedCache) -> Self {
-        // Those that do run are replaced below.
+        // With a real swarm, a service of another stack counts as absent unless the next loop finds it running.
         for service in self.services.values_mut().filter(|it| !it.is_own) {
             service.is_absent = diff.running.is_real_swarm();
         }
         let mut old = Self { proxies: proxies(earlier, self.stack), ..self.without_stack() };
         for spec in diff.running.services.values().map(|it| &it.spec) {
+            // Skip the services that belong to no stack.
             let Some(stack) = spec.labels.get(NAMESPACE_LABEL) else { continue };
             let Some(key) = Namespace(stack).key_of(&spec.name) else { continue };
             let id = ServiceId { stack: stack.clone(), service: key.to_owned() };
             if stack == self.name {
-                // A snapshot has hashes in place of values, and the new spec takes unknown values from what runs.
+                // Prefer the labels of the new spec to those of the files: it takes unknown values from what runs.
                 let new = diff.specs.services.get(key);
                 if let Some((own, new)) = self.services.get_mut(&id).zip(new) {
                     own.labels = labels::of_spec(&new.labels).into();
                 }
+                // A snapshot stores possible secrets as hashes, which would look like changes. Restore the equal ones.
                 let revealed = new.map(|it| diff::revealed(spec, it));
                 old.services
                     .insert(id, RoutingService::of_spec(revealed.as_ref().unwrap_or(spec), true));
@@ -227,8 +232,10 @@ impl<'a> RoutingState<'a> {
         self.proxies.iter().any(|it| it.proxy.may_read_services())
     }
 
-    /// Builds the routing table of this side of a change: the routes that answer, and the faults that explain missing
-    /// ones.
+    /// Builds Traefik's routing table for this state of the swarm, so that the states before and after a deploy can be
+    /// compared.
+    ///
+    /// `routes` has the routes that answer. `disabled` has the faults that can explain why one is missing.
     pub fn routing(&self) -> RoutingTable {
         let members = self.services.iter().map(|(id, it)| LabeledService {
             service: &id.service,
@@ -242,7 +249,7 @@ impl<'a> RoutingState<'a> {
 
         for seen in &self.proxies {
             table.disabled.add_proxy(&self.id_of(seen), &seen.proxy);
-            // A proxy that reads no labels still serves the routes of its files.
+            // The table lacks the proxies that read no labels. Those in this swarm still serve their files' routes.
             if seen.is_certainly_in_swarm && !seen.proxy.may_read_services() {
                 table.add(
                     &ProxyView::new(Some(seen.clone()), &[], self.stack),
@@ -252,7 +259,7 @@ impl<'a> RoutingState<'a> {
             }
         }
 
-        // These faults can explain why a route of the other side is missing here.
+        // Routes also vanish if no proxy reads the labels of services, or if labels have moved out of `deploy`.
         if !self.has_reader() {
             table.disabled.add(DisabledScope::Labels, [RouteFault::NoProvider]);
         }

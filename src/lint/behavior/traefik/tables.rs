@@ -89,7 +89,10 @@ pub fn files(stack: &Stack) -> Vec<String> {
     Kept::of(stack).proxies.iter().flat_map(|it| &it.files).cloned().collect()
 }
 
-/// Returns what each Traefik in the swarm makes of a stack, with one view for each proxy and kind of labels.
+/// Returns the routers, middlewares and services that each Traefik in the swarm gets from a stack.
+///
+/// A *view* has those of one proxy. There are three kinds: for `deploy.labels`, for a proxy's files alone, and for the
+/// labels of containers.
 ///
 /// The result is cached, so the stack's neighbors must be set before the first call.
 pub fn traefik_routing_table(stack: &Stack) -> &Table {
@@ -100,9 +103,9 @@ pub fn traefik_routing_table(stack: &Stack) -> &Table {
         let views = readers(&proxies).into_iter().map(|it| ProxyView::new(it, &members, stack));
         // The stack's own proxies have no `stack`. One that reads no labels of services still needs a view of its
         // files.
-        let others =
+        let file_only =
             proxies.iter().filter(|it| it.stack.is_none() && !it.proxy.may_read_services());
-        let others = others.map(|it| ProxyView::new(Some(it.clone()), &[], stack));
+        let file_views = file_only.map(|it| ProxyView::new(Some(it.clone()), &[], stack));
 
         // Some proxies read the labels of containers. If this stack has its own proxy, another one that is not known to
         // be in the same swarm is more likely an alternative to it.
@@ -112,7 +115,12 @@ pub fn traefik_routing_table(stack: &Stack) -> &Table {
         });
         let container_views =
             of_containers.map(|it| ProxyView::of_containers(it.clone(), stack)).collect();
-        Table { views: views.collect(), other_views: others.collect(), container_views, proxies }
+        Table {
+            views: views.collect(),
+            other_views: file_views.collect(),
+            container_views,
+            proxies,
+        }
     })
 }
 
@@ -155,12 +163,15 @@ pub(crate) fn labels_of<'s>(
     Some(&*entry.labels).filter(|it| is_on && !it.is_empty())
 }
 
-/// Returns the options of a service as `name=value` in lowercase, each with the text that sets it. For Traefik 2 and
-/// 3 these are the options that count, wherever they are written. For other programs they are the flags.
+/// Returns the options with which a service's program starts, such as `api.insecure=true`. Each is in lowercase, and
+/// comes with the text that sets it.
+///
+/// For Traefik 2 and 3, they can come from a file, flags or variables. For other programs, they are the flags.
 pub(crate) fn effective_startup_options(
     service: &Named<Service>,
     stack: &Stack,
 ) -> Vec<(String, Text)> {
+    // If neither options nor files of a Traefik were read, as for version 1, its flags are all that is known.
     let Some(proxy) = proxy_of(service, stack)
         .filter(|it| !it.options.children.is_empty() || !it.files.is_empty())
     else {
@@ -168,6 +179,7 @@ pub(crate) fn effective_startup_options(
     };
 
     let nodes = proxy.options.paths().into_iter();
+    // A section that only holds other keys is no option, but an empty one such as `api: {}` turns its feature on.
     let set =
         nodes.filter(|(_, node)| node.value != TraefikValue::None || node.children.is_empty());
     set.map(|(path, node)| as_option(&path, node)).collect()

@@ -65,6 +65,7 @@ pub(super) fn check(content: &str) -> Result<TemplateInfluence, TemplateMistake>
                 return Err(mistake("an `end` or an `else` outside a block"));
             }
             "end" => _ = open_blocks.pop(),
+            // `{{ title }}` looks like a value, but names a function that fails without an argument.
             _ if lacks_arguments(code, first_word) => {
                 return Err(mistake("an unknown word in `{{ }}`"));
             }

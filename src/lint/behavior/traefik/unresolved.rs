@@ -33,7 +33,7 @@ impl ReferenceChecker<'_> {
     pub(super) fn check(&self, root: &TraefikNode) -> Vec<TraefikFault> {
         let mut faults: Vec<_> =
             references(root).into_iter().filter_map(|it| self.check_reference(it)).collect();
-        // Only Traefik's options define entry points and resolvers, so all of those must have been read.
+        // Traefik's options define the entry points and resolvers, so an unread option (`is_open`) may add any.
         let Some(proxy) = self.view.proxy().filter(|it| !it.is_open) else { return faults };
         for node in root.all() {
             match node.meaning() {
@@ -155,13 +155,12 @@ impl ReferenceChecker<'_> {
             );
         }
 
-        // Missing TLS options are a certain fault only if an HTTP router names them, in Traefik 2.11 or newer. They are
-        // just a likely one for TCP, for an older or unknown version, and if the proxy's own options name them (no
-        // `user`).
-        let is_lenient = self.protocol() == TraefikProtocol::Tcp
-            || !self.view.proxy().is_some_and(|it| it.version.is_since([2, 11, 0]));
-        let may_be_tolerated =
-            section == TraefikSection::TlsOptions && (is_lenient || self.user.is_none());
+        // Missing TLS options are known to disable an HTTP router in Traefik 2.11 and newer. Anywhere else, as in the
+        // proxy's own options, which have no `user`, the fault is only likely.
+        let is_known_case = self.user.is_some()
+            && self.protocol() != TraefikProtocol::Tcp
+            && self.view.proxy().is_some_and(|it| it.version.is_since([2, 11, 0]));
+        let may_be_tolerated = section == TraefikSection::TlsOptions && !is_known_case;
         let fault = fault(format!("Traefik has no {} {}", section.noun(), backticked(name)))
             .only_if(may_be_tolerated, FaultCertainty::Likely);
 
@@ -266,8 +265,8 @@ impl ReferenceChecker<'_> {
         let proxy = self.view.proxy()?;
         // Traefik 2 has no Swarm provider, whatever its options are.
         let is_impossible = provider == "swarm" && proxy.version.major() == Some(2);
-        // The suffix can be longer than the option's name, so a prefix is enough. With a Kubernetes provider, any
-        // suffix is accepted.
+        // A suffix can differ from the name of its option: `providers.plugin` gives `@plugin-NAME`, and
+        // `providers.kubernetesIngress` gives `@kubernetes`. So a prefix is enough, and Kubernetes may provide any.
         let may_provide = |option: &TraefikNode| {
             let name = option.name.to_ascii_lowercase();
             provider.starts_with(&name) || name.starts_with("kubernetes")
@@ -278,7 +277,7 @@ impl ReferenceChecker<'_> {
         if may_be_on {
             // `with_right_provider` finds a definition of the same name under another suffix. `auth@docker` is still
             // not certainly wrong, because a container may define the name too.
-            let is_of_service =
+            let has_wrong_suffix =
                 provider == "docker" && self.with_right_provider(reference).is_some();
             // The suspicion counts for less if the proxy is known to read the labels of Swarm services.
             let certainty = if proxy.provider().is_some() {
@@ -286,7 +285,7 @@ impl ReferenceChecker<'_> {
             } else {
                 FaultCertainty::Likely
             };
-            return is_of_service.then(|| fault.cap_certainty(certainty));
+            return has_wrong_suffix.then(|| fault.cap_certainty(certainty));
         }
 
         let help = match (provider, self.view.provider_name()) {
@@ -419,22 +418,23 @@ impl ReferenceChecker<'_> {
 
         let neighbors = self.stack.neighborhood();
         let defines = || CrossStackLink::Defines(section, name.to_owned());
-        // `neighbors.services` searches only the stacks that are taken to be in this swarm. Their plain definitions
-        // need no check for service labels, because `add_linked_neighbors` has put them into the view. A view of
-        // container labels has no entries of other stacks, so those definitions are looked up here.
+        // *Neighbors* are the other stacks in this swarm. A view of service labels already has their definitions, but
+        // a view of container labels doesn't.
         if self.view.level == LabelLevel::Container
             && neighbors.services(OfContainer(defines())).next().is_some()
         {
             return true;
         }
 
-        // Last, try the neighbors whose labels have unknown names, and the `strangers` that define the name. A stranger
-        // is not known to be in this swarm, or is taken for a copy, so it counts only if a network that it may share
-        // suggests that both run together. Neighbors need no such evidence.
+        // A neighbor's label can have an unknown name too.
         let mut with_unknown_names =
             neighbors.services(CrossStackLink::DefinesUnknown).take(MAX_VISITED);
-        with_unknown_names.any(|it| may_define(&TraefikLabels::of(&it.service.service)))
-            || neighbors.strangers(&defines()).any(|it| self.may_share_network(it))
+        if with_unknown_names.any(|it| may_define(&TraefikLabels::of(&it.service.service))) {
+            return true;
+        }
+
+        // *Strangers* are the stacks that aren't known to run next to this one. A common network suggests that they do.
+        neighbors.strangers(&defines()).any(|it| self.may_share_network(it))
     }
 
     /// Whether a service of another stack may be on a network of this one. An unknown network has an empty name.

@@ -34,6 +34,7 @@ pub(super) fn regex_problem(text: &str) -> Option<&'static str> {
             // `\Q` starts literal text, which is not followed here.
             (b'\\', [b'Q', ..]) => return None,
             (b'\\', []) => return Some("ends with a backslash"),
+            // Go has no back references such as `\1`. With a second digit, it can be the octal code of a character.
             (b'\\', [b'1'..=b'9', next @ ..]) if !next.first().is_some_and(u8::is_ascii_digit) => {
                 return Some("refers back to a group");
             }
@@ -150,6 +151,7 @@ fn check_item(
             );
             fault(effect, message).help("use the syntax of Go, in which `.+` stands for any text")
         }
+        // Traefik accepts a suffix, as in `3000/tcp`.
         TraefikValueKind::Port if text.split('/').next()?.parse::<u16>().is_err() => {
             // The port becomes part of a URL. With `80:80` or `99999` that URL still parses, but leads nowhere.
             let is_parsed = text.contains([':', '#', '?']) || text.parse::<u64>().is_ok();
@@ -171,6 +173,7 @@ fn check_item(
         TraefikValueKind::OneOf(words)
             if !words.split('|').any(|it| it.eq_ignore_ascii_case(text)) =>
         {
+            // Traefik accepts a wrong scheme such as `ws`, but then can't reach the server.
             let effect = if node.is("scheme") { FAILS } else { effect };
             refuse(effect, &format!("use one of {}", backticked_sorted_list(words.split('|'))))
                 .cap_certainty(FaultCertainty::Likely)
@@ -247,8 +250,8 @@ fn check_type(
     let has_list = |name: &str| kind.get_non_empty(name).is_some_and(|it| !it.is_unknown());
     match key.name {
         "basicauth" | "digestauth" => check_users(kind, proxy),
-        // Traefik can't build a `headers` middleware that sets nothing, as with just `frameDeny=false`. `is_zero` also
-        // holds for an explicit `0`, as in `stsSeconds=0`, but that is counted as a setting.
+        // Traefik can't build a `headers` middleware that sets nothing, as with just `frameDeny=false`. A `0` is
+        // exempt, because recent releases take `stsSeconds=0` for a setting.
         "headers" if kind.children.iter().all(|it| is_zero(it) && it.text() != Some("0")) => Some(
             fault("sets no header", "remove the middleware").cap_certainty(FaultCertainty::Likely),
         ),
@@ -314,7 +317,8 @@ fn check_users(login: &TraefikNode, proxy: Option<&TraefikProxy>) -> Option<Trae
 fn check_plugin(plugin: &TraefikNode, proxy: &TraefikProxy) -> Option<TraefikFault> {
     let lists = ["experimental.plugins", "experimental.localplugins"];
     let mut installed = lists.iter().flat_map(|it| proxy.options.below(it));
-    // Options that we couldn't read (`is_open`), or a name from an unknown variable, may still install it.
+    // Options that we couldn't read (`is_open`), or a name from an unknown variable, may still install it. So may
+    // `devPlugin`, with which Traefik 2.3 and 2.4 load a plugin that is in neither list.
     let may_exist = proxy.is_open
         || proxy.options.has("experimental.devplugin")
         || has_unknown_part(&plugin.name)

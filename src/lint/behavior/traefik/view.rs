@@ -364,8 +364,8 @@ impl ProxyView {
             is_certainly_in_swarm: member.is_certainly_in_swarm,
         };
 
-        // Traefik can't detect the port of a Swarm service. With container labels, replicas on one node can instead
-        // define the same router differently.
+        // Each provider has a default that fails if the labels rely on it. The Swarm provider can't detect a port. The
+        // Docker provider names a Traefik service after each container, so the routers of two replicas conflict.
         let fault: Option<TraefikFault> = match self.level {
             LabelLevel::Service => implicit_defaults::check_ports(&entry, self.version(), stack),
             LabelLevel::Container => implicit_defaults::check_replicas(&entry, stack),
