@@ -120,13 +120,15 @@ fn keep_variables(container: &mut ContainerSpec, old: &ContainerSpec) {
 /// Some tools append a hash of a secret's decrypted content to its name. We can only hash the encrypted file, so
 /// without this the secret would look renamed in every comparison with a swarm.
 fn keep_encrypted_names(specs: &mut Specs, running: &DeployedState) {
+    // In an earlier Git revision, the name has a hash of the encrypted file too, so the names can be compared.
+    if !running.is_real_swarm() {
+        return;
+    }
+
     for secret in &mut specs.secrets {
         let content = secret.data.bytes().unwrap_or_default();
-        // Skip the secret unless both hold: the old side is a real swarm, and the file has SOPS's marker
-        // for an encrypted value. An earlier Git revision needs no help, because its name is also a hash of encrypted
-        // content.
-        if !running.is_real_swarm() || memchr::memmem::find(&content, b"ENC[AES256_GCM,").is_none()
-        {
+        let has_sops_marker = memchr::memmem::find(&content, b"ENC[AES256_GCM,").is_some();
+        if !has_sops_marker {
             continue;
         }
 

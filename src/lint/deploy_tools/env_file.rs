@@ -155,7 +155,7 @@ fn expand(
         // Once the budget is used up, every variable counts as unknown.
         let has_budget = *budget > 0;
         let value = if has_budget { known(variable.name) } else { None };
-        let is_absent = has_budget && value.is_none() && is_unset(variable);
+        let is_certainly_unset = has_budget && value.is_none() && is_unset(variable);
         *budget = budget.saturating_sub(value.as_ref().map_or(0, String::len));
 
         // The argument is the `x` of `${A:-x}` or `${A:+x}`. `uses_argument` says whether it is the result: for `:-` if
@@ -164,8 +164,10 @@ fn expand(
         match value.filter(|it| result.len() + it.len() <= MAX_VALUE) {
             Some(value) if variable.uses_argument(Some(&value)) => result.push_str(&argument),
             Some(value) => result.push_str(&value),
-            None if is_absent && variable.uses_argument(None) => result.push_str(&argument),
-            None if is_absent => {}
+            None if is_certainly_unset && variable.uses_argument(None) => {
+                result.push_str(&argument);
+            }
+            None if is_certainly_unset => {}
             // A variable whose value is unknown or too long stays as it is written.
             None if variable.is_braced => {
                 result.extend(["${", variable.name, variable.operator, &argument, "}"]);
@@ -202,6 +204,7 @@ impl Parser {
         let name = written.trim_end();
         let value = after.strip_prefix(['=', ':']);
 
+        // `check_name` comes first, because it has more helpful reasons for spaces and invisible characters.
         check_name(name)?;
         if !name.chars().all(|it| it.is_alphanumeric() || "_.-[]".contains(it)) {
             return Err("this line does not start with the name of a variable");

@@ -21,17 +21,20 @@ pub(super) struct ComposeMerger<'a> {
     pub(super) sources: &'a Sources,
 }
 
-/// Gives two values of `key` the same form, as when one is a list and the other a mapping.
+/// Brings the values that two Compose files give to a `key` into the same syntax, so that they can be merged.
 fn unify_forms(key: &str, base: &mut Node, later: &mut Node) {
     for node in [&mut *base, &mut *later] {
+        // `dns: 1.1.1.1` is short for a list with one item.
         if LISTS.contains(&key) && node.as_text().is_some() {
             node.value = Value::List(vec![node.clone()]);
         }
     }
+    // One file can have `environment: [A=1]`, and the other `environment: {B: 2}`.
     if MAPPINGS.contains(&key) && base.as_map().is_some() != later.as_map().is_some() {
         list_to_mapping(base);
         list_to_mapping(later);
     }
+    // A host can have several addresses, so a later file adds to them. Merging mappings would replace them.
     if key == "extra_hosts" {
         hosts_to_list(base);
         hosts_to_list(later);
@@ -75,7 +78,7 @@ impl ComposeMerger<'_> {
                     self.merge(&key.text, &mut earlier.node, node);
                 }
                 _ => {
-                    // There is nothing to merge with, but the tags inside the value still apply.
+                    // The key is new or has `!override`. The tags inside its value still apply.
                     let node = self.alone(&key.text, node);
                     entries.insert(key.text.clone(), Entry { key, node });
                 }

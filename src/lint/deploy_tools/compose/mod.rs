@@ -64,7 +64,9 @@ pub(super) fn load(loader: &ToolLoader, sources: &mut Sources, input: &Input) ->
     load_printed_by(&pipeline, loader, sources, input)
 }
 
-/// Like [`load`], for the output of a given `pipeline`.
+/// Loads a stack as Docker gets it from `docker compose config | docker stack deploy -c -`, without running Compose.
+///
+/// `pipeline` describes the user's command: the options of Compose, and filters such as `sed` between it and Docker.
 pub(super) fn load_printed_by(
     pipeline: &ComposePipeline,
     loader: &ToolLoader,
@@ -74,10 +76,7 @@ pub(super) fn load_printed_by(
     let mut project = read_project(pipeline, &loader.root, sources, input);
     let mut documents = std::mem::take(&mut project.documents);
 
-    // Compose names objects after the project, so find out whether its name is known. `given_name` comes from `-p` or
-    // `COMPOSE_PROJECT_NAME`. It is unknown if it is empty or still has a variable, as in `-p $PROJECT`. Without it,
-    // the top-level `name` of the files decides. That can have variables too, so `combine` checks it after
-    // interpolation.
+    // Compose names objects after the project, whose name only the deploy may know, as with `-p $PROJECT`.
     let given_name = pipeline.project_name.as_ref().or(input.environment.get(template::PROJECT));
     let is_unknown = |name: &str| name.is_empty() || name.contains('$');
     let mut is_name_unknown =
@@ -100,6 +99,7 @@ pub(super) fn load_printed_by(
         let roots: Vec<_> = files.iter().map(File::tree).collect();
         let paths = PathStyle { base: input.working_dir, variables: None };
         let mut root = project.merge(&roots, &paths, sources);
+        // Without `-p` or `COMPOSE_PROJECT_NAME`, the top-level `name` decides. It can have an unknown variable too.
         if given_name.is_none()
             && let Some(name) = root.get("name").and_then(tree::scalar_text)
         {
@@ -160,7 +160,7 @@ fn read_project(
 }
 
 /// Returns the `outer` environment with what Compose adds to it: the variables from the env files of included projects,
-/// and `COMPOSE_PROJECT_NAME`.
+/// and `COMPOSE_PROJECT_NAME`. If the project's name is unknown, that is marked as a variable that the deploy sets.
 fn with_variables(
     outer: &Environment,
     project: &ComposeProject,

@@ -115,7 +115,9 @@ impl<'a> ComposeConfigPrinter<'a> {
         }
     }
 
-    /// Returns whether a service has no profiles, or one that is enabled.
+    /// Whether Compose prints a service, which it does if that has no `profiles`, or an enabled one.
+    ///
+    /// `--profile` in the user's command takes precedence over `COMPOSE_PROFILES`, and `*` enables all profiles.
     fn is_active(&self, service: &Node) -> bool {
         let profiles = service.get("profiles").and_then(Node::as_list).unwrap_or_default();
         let enables =
@@ -240,16 +242,20 @@ impl<'a> ComposeConfigPrinter<'a> {
         });
     }
 
-    /// Records the forms that no filter repairs. Those that certainly reach Docker make it refuse the stack.
+    /// Records in the `stack` each setting that `docker compose config` prints in a form that Docker refuses, such as
+    /// `published: "8080"`. If one certainly reaches Docker, the stack also gets Docker's schema error.
     pub(super) fn report(self, stack: &mut Stack) {
         for (form, span, path) in self.refused {
+            // This is `None` if a filter in the user's command, such as `sed`, repairs the form.
             let Some(likelihood) = self.pipeline.likelihood(form) else { continue };
             stack.tool.compose_output.push(ComposeOutput { form, span, likelihood });
             if likelihood == Likelihood::Certain {
                 let violation = violation(form, span, &path);
+                // Docker prints only the schema error with the deepest path.
                 let weight = violation.depth;
                 let problem =
                     StackProblem::at(StackProblemDetails::Shape(Box::new(violation)), span);
+                // The output of Compose is the only file that Docker reads, so its index is 0.
                 let problem =
                     problem.refused(stack.release, RefusingStep::File(0, FileStep::Schema));
                 stack.problems.push(problem.weighing(weight));

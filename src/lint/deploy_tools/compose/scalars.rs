@@ -73,7 +73,7 @@ fn convert_scalar(node: &mut Node, path: &[&str]) {
         return;
     }
 
-    // A string is only converted if the schema doesn't take strings there.
+    // `"2"` becomes a number for `replicas`, but stays under a key that also takes strings, such as a label.
     let casts =
         [(Type::Bool, Cast::Boolean), (Type::Integer, Cast::Integer), (Type::Number, Cast::Float)];
     let cast = casts.into_iter().find(|(kind, _)| takes(*kind) && !takes(Type::Text));

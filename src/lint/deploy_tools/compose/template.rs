@@ -103,7 +103,8 @@ pub(in crate::deploy_tools) fn is_name(text: &str) -> bool {
     !name.is_empty() && rest.is_empty()
 }
 
-/// Returns the value of the parts, or the name of a required variable that has none.
+/// Interpolates the `parts` of a parsed text as Compose does. Fails with the name of a required variable that has no
+/// value, as in `${TOKEN:?}`.
 pub(in crate::deploy_tools) fn evaluate<'t>(
     parts: &[InterpolationPart<'t>],
     variables: &ComposeVariables,
@@ -113,6 +114,7 @@ pub(in crate::deploy_tools) fn evaluate<'t>(
         match part {
             InterpolationPart::Text(text) => result.push_str(text),
             InterpolationPart::Variable(it) => match variables.get(it.name) {
+                // The result is the `x` of `${A:-x}` if `A` has no value, or of `${A:+x}` if it has one.
                 value if it.uses_argument(value) => result += &evaluate(&it.argument, variables)?,
                 value if it.operator.ends_with('?') && !it.accepts(value) => return Err(it.name),
                 value => result.push_str(value.map_or("", String::as_str)),

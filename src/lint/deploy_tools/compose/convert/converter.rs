@@ -121,7 +121,11 @@ impl<'a, 'r> ComposeConverter<'a, 'r> {
         self.owner.last().map_or("", String::as_str)
     }
 
-    /// Adds a note about a key of the current object, or about the object if `key` is empty.
+    /// Adds a note for the user about a `key` of the service or other object that is being translated, or about the
+    /// whole object if `key` is empty.
+    ///
+    /// `item` names the affected value, such as one port, and can be empty. `topic` has the message, and what the user
+    /// can do about it.
     pub(super) fn note(
         &mut self,
         kind: ConversionNoteKind,

@@ -56,9 +56,10 @@ impl ComposeConverter<'_, '_> {
     /// needs a variable or a line break can move to the service's `environment`.
     pub(super) fn env_files(&mut self, service: &mut Node) -> Result<(), InvalidProject> {
         let mut kept_paths = Vec::new();
-        // `earlier_values` has the variables so far, to which later lines can refer. `moved` has the lines that must go
-        // to `environment`.
+        // A line can refer to the variables of earlier lines and files.
         let mut earlier_values = ComposeVariables::new();
+        // These lines must go to `environment`, which overrides every env file. So if a later file sets the same name,
+        // the line is dropped from here, or it would win.
         let mut moved = Vec::<Line>::new();
 
         for item in tree::items(service.get("env_file")) {
@@ -86,9 +87,7 @@ impl ComposeConverter<'_, '_> {
                 );
             }
 
-            // A later file overrides an earlier one, but `environment` overrides both. So each branch takes the names
-            // that this file sets out of `moved`. A file with `format: raw` needs nothing else, because Compose reads
-            // it as Docker does.
+            // A file with `format: raw` needs no copy, because Compose reads it as Docker does.
             if self.value(item.get("format")) == "raw" {
                 let lines = env_file::parse(self.sources.get(source).text.as_bytes());
                 let lines = lines.unwrap_or_default();
@@ -193,8 +192,7 @@ impl ComposeConverter<'_, '_> {
         lines: Vec<Line>,
         moved: &mut Vec<Line>,
     ) -> String {
-        // `is_exported` means that this is the project's own `.env`, whose variables the deploy exports. Its copy needs
-        // only the names. `is_ignored` means that Git ignores the file, so its values must stay out of tracked files.
+        // The deploy exports the variables of the project's own `.env`, so a copy of that needs only the names.
         let is_exported = self.dotenv.iter().any(|it| it == path);
         let is_ignored = self.request.disk.is_ignored(path);
 
@@ -217,28 +215,25 @@ impl ComposeConverter<'_, '_> {
                 }
             };
 
-            // Docker's env files can hold neither variables nor line breaks, so such a line normally moves to the stack
-            // file. A line of a file that Git ignores must not, because the stack file may be committed. Its variables
-            // are filled in instead, and with a line break it is left out.
+            // Docker's env files can hold neither variables nor line breaks, but the stack file can.
             let has_variables = !template::names_in(text).is_empty();
-            let must_move = has_variables || text.contains(['\n', '\r']);
-            if is_ignored && self.expand(text).contains(['\n', '\r']) {
-                // Neither file can take this value, so it is left out.
-                self.note_decision_needed("env_file", line.span, &line.name, NOT_MOVED);
-            } else if !is_ignored && must_move {
-                moved.push(line);
-            } else {
-                // Only a line of an ignored file gets here with variables. Their present values are filled in.
+            if is_ignored {
+                // What Git ignores must stay out of the stack file, which may be committed. So a value with a line
+                // break is left out, and variables are replaced by their present values.
+                if self.expand(text).contains(['\n', '\r']) {
+                    self.note_decision_needed("env_file", line.span, &line.name, NOT_MOVED);
+                    continue;
+                }
                 if has_variables {
                     self.note_decision_needed("env_file", line.span, &line.name, FILLED_IN);
                 }
-                // Swarm would read `{{` in a variable as a template, so it is escaped.
-                docker_lines.push(format!(
-                    "{}={}",
-                    line.name,
-                    without_templates(&self.expand(text))
-                ));
+            } else if has_variables || text.contains(['\n', '\r']) {
+                moved.push(line);
+                continue;
             }
+
+            // Swarm would read `{{` in a variable as a template, so it is escaped.
+            docker_lines.push(format!("{}={}", line.name, without_templates(&self.expand(text))));
         }
 
         self.note_translation(

@@ -84,7 +84,8 @@ impl ComposeConverter<'_, '_> {
     ) -> Option<(&'static str, ConversionNoteKind)> {
         let known = image::recognize_image(name)?;
         let paths_of_all_versions = || known.product.data.iter().map(|(_, path)| *path);
-        // The directory can depend on the version. If the tag does not tell, prefer one that the service mounts.
+        // The directory can depend on the version. If the tag does not tell, take one that the service mounts, or else
+        // that of the newest version.
         let mounted = paths_of_all_versions().find(|it| is_mounted(it, targets));
         let path = known.data().or(mounted).or(paths_of_all_versions().next_back())?;
 

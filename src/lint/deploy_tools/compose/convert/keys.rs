@@ -113,8 +113,8 @@ impl ComposeConverter<'_, '_> {
             }
             Value::Map(map) => {
                 for mut entry in std::mem::take(&mut map.entries) {
-                    // `entry` adapts the entry, and returns whether it stays.
-                    if self.entry(&mut entry, path, &shapes)? {
+                    let is_kept = self.adapt_entry(&mut entry, path, &shapes)?;
+                    if is_kept {
                         map.entries.push(entry);
                     }
                 }
@@ -129,7 +129,7 @@ impl ComposeConverter<'_, '_> {
     ///
     /// `parent` is the path of its mapping, such as `["services", "web"]`, and `shapes` are what the schema allows for
     /// that mapping. Fails for a key that neither Compose nor Docker has.
-    fn entry(
+    fn adapt_entry(
         &mut self,
         entry: &mut Entry,
         parent: &[&str],
@@ -143,9 +143,8 @@ impl ComposeConverter<'_, '_> {
         // Docker refuses a key such as `8080` unless it is in quotes.
         entry.key.is_text = true;
 
-        // Only a *record*, a mapping with fixed keys such as `deploy`, can have an unknown key. In `labels`, the user
-        // chooses them. A key is unknown if the newest schema doesn't list it, and allows neither arbitrary keys nor
-        // this `x-` extension there.
+        // Only a *record*, a mapping with fixed keys such as `deploy`, can have a key that Docker rejects. In `labels`,
+        // the user chooses them. Some records also allow any other key (`is_open`), or `x-` extensions.
         let record =
             shapes.iter().find_map(|it| if let Shape::Record(it) = it { Some(*it) } else { None });
         let is_unknown = record.is_some_and(|record| {
@@ -157,16 +156,16 @@ impl ComposeConverter<'_, '_> {
             return Ok(false);
         }
 
-        // This key of a service stays, but the user is asked to review it.
+        // The schema has this key of a service, but some versions of the Docker client ignore it.
         if matches!(path[..], [_, _, "oom_score_adj"]) {
             self.note_decision_needed(key, span, "", OOM_SCORE);
         }
 
-        // Remove a setting that the visit has emptied, such as `reservations` with only `devices`. A section or a whole
-        // service or network stays even then. Its `parent` has fewer than two keys.
+        // Remove a setting that the visit has emptied, such as `reservations` with only `devices`.
         let was_filled = !tree::entries(&entry.node).is_empty();
         self.visit(&mut entry.node, &path)?;
         let is_emptied = was_filled && nodes::is_blank(&entry.node);
+        // An entry higher up than `services.web.KEY` is a whole section or object, which stays even if it is empty.
         let is_setting = record.is_some() && parent.len() > 1;
         Ok(!(is_setting && is_emptied))
     }
@@ -192,19 +191,20 @@ impl ComposeConverter<'_, '_> {
 
         // `lost` knows the Compose keys that Swarm lacks, and returns what the user can do instead.
         match lost(parent, name) {
-            // A key that Swarm lacks, and whose loss the user has to make up for.
+            // The user has to make up for a key such as `privileged`, unless it is switched off anyway.
             Some(choices) if choices != NO_CHOICE && !nodes::is_blank(&entry.node) => {
                 let message = format!("Swarm has no `{name}`, so it is left out");
                 self.note(ConversionNoteKind::Decision, key, span, "", (&message, choices));
                 Ok(false)
             }
+            // Compose would refuse this key too.
             None if is_unknown && !name.starts_with("x-") => {
                 let message = format!("neither Compose nor Docker has the key `{name}` here");
                 Err(InvalidProject::at(entry.key.span, message))
             }
             None if !is_unknown && !lacks_value => Ok(true),
-            // What remains changes nothing: a blank value, a key such as `expose`, or an `x-` key that
-            // Docker rejects here.
+            // What remains changes nothing: a blank value, an `x-` key that Docker rejects here, or a key such as
+            // `expose`, for which there is nothing to decide (`NO_CHOICE`).
             _ => {
                 let message = format!("`{name}` is removed, because it has no effect");
                 self.note_translation(key, span, &message);

@@ -149,7 +149,7 @@ impl ComposeConverter<'_, '_> {
             && !mount.source.ends_with('/')
             && path.extension().is_none_or(|it| it != "d");
 
-        // A step must not have the value of a variable, and a colon indicates a Windows path.
+        // The command is printed, so it must not reveal the value of a variable. A colon indicates a Windows path.
         let is_plain_path = !mount.source.contains(['$', ':']);
 
         if mount.kind == Some(MountType::Bind) && is_missing && !is_file && is_plain_path {

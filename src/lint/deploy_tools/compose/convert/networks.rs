@@ -83,14 +83,15 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
-    /// Replaces the dots in the keys of a `section`, such as `services`, with dashes. Returns the old and the new keys.
+    /// Replaces the dots in the keys of a `section`, such as `services`, with dashes, because Swarm rejects names with
+    /// a dot. Returns the old and the new keys.
     fn rename_in(&mut self, section: &str, objects: &mut Node) -> Vec<(String, String)> {
         let mut renamed = Vec::new();
         for index in 0..tree::entries(objects).len() {
             let object = &tree::entries(objects)[index];
             let old = object.key.text.clone();
             let span = object.key.span;
-            // The key isn't used for the name of a new object if there is a `name`, or if the object is external.
+            // A dot does no harm if `name` replaces the key, or if the object is external and so is not created.
             if old.contains('.')
                 && object.node.get("name").is_none()
                 && !self.is_external(&object.node)
@@ -294,7 +295,7 @@ impl ComposeConverter<'_, '_> {
                     .or(legacy_name)
                     .and_then(Node::as_text)
                     .unwrap_or(&entry.key.text);
-                // A step must not have the value of a variable, and Docker's own networks can't be created.
+                // The printed command must not reveal a variable's value, and Docker's own networks can't be created.
                 if !name.contains('$') && !BUILT_IN_NETWORKS.contains(&name) {
                     self.steps.insert(SetupStep::Network(name.to_owned()));
                 }

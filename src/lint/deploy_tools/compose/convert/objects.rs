@@ -177,12 +177,12 @@ impl ComposeConverter<'_, '_> {
         // `COMPOSE_PROJECT_NAME` doesn't count: its value is just the project's name, which may be written out.
         let is_set =
             |it: &&str| *it != template::PROJECT && self.request.variables.contains_key(*it);
-        // The text needs no variable that has a value, so it can be written out. If defaults were filled in, the user
-        // must review that.
-        if entry.key.text == "content" && !names.iter().any(is_set) {
+        let is_fixed_text = entry.key.text == "content" && !names.iter().any(is_set);
+        if is_fixed_text {
             let file = self.add_file(&object.key.text, self.expand(&text), word == "secret");
             nodes::set(&mut object.node, &["file"], nodes::text(file, span));
             self.note_translation("content", span, "`content` moves to a file");
+            // If the text has unset variables, the file gets their defaults, which the user must review.
             return (!names.is_empty()).then_some((span, WITH_DEFAULTS));
         }
 

@@ -152,7 +152,8 @@ impl ComposeConverter<'_, '_> {
         Ok(left_out)
     }
 
-    /// Fails if a service needs one that is missing, or if services need each other.
+    /// Fails where Compose would refuse a `depends_on`: if it names a missing service without `required: false`, or if
+    /// services wait for each other.
     fn check_dependencies(&self, services: &Node) -> Result<(), InvalidProject> {
         let mut waiting = BTreeMap::new();
         for service in tree::entries(services) {
@@ -222,7 +223,8 @@ impl ComposeConverter<'_, '_> {
         Ok(())
     }
 
-    /// Moves the limits of a service to their keys in Swarm, unless those are set already.
+    /// Moves keys such as `mem_limit`, `cpus` and `scale` to their counterparts under `deploy`, where Swarm reads them.
+    /// A value that is already set there wins.
     pub(super) fn limits(&mut self, service: &mut Node) {
         for (key, path) in MOVED_KEYS {
             let Some(entry) = tree::remove(service, key) else { continue };

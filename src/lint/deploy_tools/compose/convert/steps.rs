@@ -90,6 +90,7 @@ impl SetupStep {
             Self::Build => format!("{compose} build"),
             Self::Directory(path) => SuggestedCommand::local("mkdir -p").argument(path).into(),
             Self::Network(name) => {
+                // Create the network only if the swarm lacks it. The filter leaves out Compose's local one.
                 let list = SuggestedCommand::docker(
                     SwarmSelection::DEFAULT,
                     "network ls --filter scope=swarm --format '{{.Name}}'",

@@ -128,12 +128,13 @@ impl<'t> Writer<'_, 't> {
         let mut written = String::new();
         for (index, part) in parts.iter().enumerate() {
             let can_omit_braces = |next: &str| {
-                // An empty text is either the end of the value, or precedes another `$`, whose replacement could
-                // continue the name.
-                let is_last_part = index + 2 == parts.len();
+                // A text follows each variable, even if it is empty. In `$A$B`, the replacement of `$B` could continue
+                // the name `A`.
+                let is_next_last = index + 2 == parts.len();
+                let touches_next_dollar = next.is_empty() && !is_next_last;
                 // Docker would take `$A-x` for a variable with a default, even without braces.
                 let looks_like_operator = next.trim_start_matches(':').starts_with(['-', '?']);
-                !is_nested && (!next.is_empty() || is_last_part) && !looks_like_operator
+                !is_nested && !touches_next_dollar && !looks_like_operator
             };
             let text = match (part, parts.get(index + 1)) {
                 (InterpolationPart::Text(text), _) => template::escape(text),
@@ -158,9 +159,8 @@ impl<'t> Writer<'_, 't> {
     fn variable(&mut self, variable: &VariableReference<'t>) -> String {
         let VariableReference { name, operator, argument, .. } = variable;
         let value = self.variables.get(*name);
-        // Compose sets `COMPOSE_PROJECT_NAME` itself and Docker does not, so its value becomes the default.
-        // `uses_argument` holds if the result is the argument instead of the value, as for `:+`, which is handled
-        // below.
+        // Compose sets `COMPOSE_PROJECT_NAME` itself and Docker does not, so its value becomes the default. That
+        // doesn't fit `${COMPOSE_PROJECT_NAME:+x}`, whose result is the argument.
         if *name == PROJECT && !variable.uses_argument(value) {
             return format!("${{{name}:-{}}}", value.map_or("", String::as_str));
         }
@@ -168,7 +168,7 @@ impl<'t> Writer<'_, 't> {
         let nested_names = template::names(argument);
         // Docker has `${A}` and `${A:?message}` too, so only the message needs care.
         if operator.is_empty() || operator.ends_with('?') {
-            // Docker takes any `-` in the message for the start of a default.
+            // Docker would take a `-` or a `:?` in the message for the operator, and a `}` for the end.
             let words = argument.iter().map(|it| match it {
                 InterpolationPart::Text(text) => {
                     text.replace(['-', '{', '}'], " ").replace(":?", ":")
@@ -178,11 +178,11 @@ impl<'t> Writer<'_, 't> {
             return format!("${{{name}{operator}{}}}", words.collect::<String>());
         }
 
-        // The best form keeps the variable with a literal default. That has two conditions. No nested variable may have
-        // a value, except the project's name, because a value of `.env` may be a secret and must not get into the stack
-        // file. And Docker must read the default back: it ends one at the first `}`, and looks for `:-` before `-`.
+        // The best form keeps the variable with a literal default. That must not contain the value of a nested
+        // variable, which may be a secret. Only the project's name is safe to write out.
         let has_no_outside_value =
             nested_names.iter().all(|it| *it == PROJECT || !self.variables.contains_key(*it));
+        // Docker ends a default at the first `}`, and looks for `:-` before `-`.
         let is_valid_default = |default: &str| {
             !default.contains('}') && (*operator == ":-" || !default.contains(":-"))
         };

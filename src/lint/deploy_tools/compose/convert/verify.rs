@@ -90,7 +90,10 @@ impl Files for Planned<'_> {
 }
 
 impl ComposeConverter<'_, '_> {
-    /// Fails if Docker cannot load the tree.
+    /// Fails if Docker would reject the translated tree `root`, so that no broken stack file is written.
+    ///
+    /// Nothing is on disk yet, so the `first` Compose file stands in for the stack file, and `Planned` supplies the
+    /// other new files, such as copies of env files.
     pub(super) fn verify(&mut self, first: SourceId, root: &Node) -> Result<(), InvalidProject> {
         let working_dir = self.base().to_owned();
         let input = Input {
@@ -172,13 +175,13 @@ fn locate(finding: DraftFinding, written: &Node, root: &Node) -> Located {
     if let Some(at) = finding.range.as_ref().map(|it| it.start) {
         // Services can share the text of an anchor, so the search starts at the right one.
         if let Some((written, original)) = service
-            && let Some(span) = find(written, &original.node, at, &mut path)
+            && let Some(span) = original_span(written, &original.node, at, &mut path)
         {
             return Located { finding, path, span };
         }
 
         let mut anywhere = Vec::new();
-        if let Some(span) = find(written, root, at, &mut anywhere) {
+        if let Some(span) = original_span(written, root, at, &mut anywhere) {
             return Located { finding, path: anywhere, span };
         }
     }
@@ -187,16 +190,24 @@ fn locate(finding: DraftFinding, written: &Node, root: &Node) -> Located {
     Located { finding, path, span }
 }
 
-/// Returns the place in `original` of what is at the offset `at` of `written`, which has the same value.
-/// Adds the keys that lead to it to `path`.
-fn find(written: &Node, original: &Node, at: usize, path: &mut Vec<String>) -> Option<Span> {
+/// Maps the byte offset `at` in the new stack file to the span of the same key or value in the user's Compose files,
+/// and adds the keys that lead there to `path`.
+///
+/// `written` is a node of the stack file, and `original` is the same node with the spans of the Compose files. Both are
+/// walked in step, and the innermost match wins.
+fn original_span(
+    written: &Node,
+    original: &Node,
+    at: usize,
+    path: &mut Vec<String>,
+) -> Option<Span> {
     for entry in tree::entries(written) {
         let Some(same) = original.as_map().and_then(|it| it.entry(&entry.key.text)) else {
             continue;
         };
         path.push(entry.key.text.clone());
         let key = entry.key.span.range().contains(&at).then_some(same.key.span);
-        if let Some(span) = key.or_else(|| find(&entry.node, &same.node, at, path)) {
+        if let Some(span) = key.or_else(|| original_span(&entry.node, &same.node, at, path)) {
             return Some(span);
         }
         path.pop();
@@ -204,6 +215,6 @@ fn find(written: &Node, original: &Node, at: usize, path: &mut Vec<String>) -> O
 
     let items = written.as_list().unwrap_or_default().iter();
     let mut items = items.zip(original.as_list().unwrap_or_default());
-    let item = items.find_map(|(written, original)| find(written, original, at, path));
+    let item = items.find_map(|(written, original)| original_span(written, original, at, path));
     item.or_else(|| written.span().range().contains(&at).then(|| original.span()))
 }

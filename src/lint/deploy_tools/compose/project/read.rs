@@ -39,6 +39,7 @@ pub(in crate::deploy_tools::compose) fn load(
     };
 
     let mut command_variables = ComposeVariables::clone(request.environment);
+    // Files that the deploy joins into one text, as with `cat a.yml b.yml`, share anchors and are parsed together.
     if request.environment.joined_texts().is_empty() {
         for source in request.files {
             reader.parse(*source);
@@ -68,7 +69,8 @@ pub(in crate::deploy_tools::compose) fn load(
     project
 }
 
-/// Reads a file whose name in reports is `name`. `named_at` is the place that asks for it.
+/// Reads a file of a Compose project into `sources`, under the `name` that reports show. A file that is already there
+/// keeps its ID. An error points at `named_at`, the place that refers to the file, such as an item of `include`.
 pub(in crate::deploy_tools::compose) fn read_source(
     sources: &mut Sources,
     disk: &dyn Files,
@@ -116,7 +118,10 @@ impl Reader<'_> {
         &document.root
     }
 
-    /// Returns the name of the project, without the characters that Compose does not allow.
+    /// Returns the name of the Compose project, without the characters that Compose does not allow.
+    ///
+    /// As in Compose, it comes from `-p`, else from `COMPOSE_PROJECT_NAME`, else from the last file with a top-level
+    /// `name`, else from the directory.
     fn name(&self, variables: &ComposeVariables) -> String {
         let written =
             self.project.documents.iter().rev().find_map(|(_, document)| document.root.get("name"));
@@ -149,7 +154,10 @@ impl Reader<'_> {
         self.project.given_up.push(SkippedProjectPart { reason, partial });
     }
 
-    /// Reads the file at `path`, which the node `written` leads to.
+    /// Reads a file that a Compose project refers to in the node `written`, such as an item of `include`.
+    ///
+    /// Returns `None` if it is unreadable or outside the repository. It may still exist on the machine that deploys, so
+    /// the stack is then recorded as only partly known, and not as refused.
     fn read(&mut self, path: &Path, written: &Node) -> Option<SourceId> {
         let name = (self.request.shown)(path);
         let span = written.span();

@@ -61,7 +61,8 @@ pub(in crate::deploy_tools::compose) fn assign(
     Ok(())
 }
 
-/// Returns the present value of a text at `span`, or the reason why Compose refuses it.
+/// Replaces the `${…}` in a `text` with the `variables`, as Compose does. An error, such as for `${TOKEN:?}` without a
+/// value, points at `span`.
 pub(in crate::deploy_tools::compose) fn checked_value(
     text: &str,
     span: Span,
@@ -70,6 +71,7 @@ pub(in crate::deploy_tools::compose) fn checked_value(
     let parts = template::parse(text).ok_or_else(|| {
         InvalidProject::at(span, "this value has an invalid `${…}`; write `$$` for a dollar sign")
     })?;
+    // Check the size first: repeated lines such as `A=$A$A` in an env file grow exponentially.
     let sizes = template::names(&parts).into_iter().filter_map(|it| variables.get(it));
     if sizes.map(String::len).sum::<usize>() > MAX_VALUE {
         return Err(InvalidProject::at(span, "the variables make this value too long"));

@@ -40,11 +40,12 @@ pub(super) fn translate_extensions(old: &Node, new: &mut Node) {
 }
 
 impl<'n> Outcomes<'n> {
-    /// Records what each part of the node `old` has become in its translation `new`. The parts are identified by their
-    /// spans, which for a shared part lie in its `x-` section.
+    /// Records how each part of a Compose service or other object, `old`, was translated in `new`. An `x-` section that
+    /// several objects share can then get the translations on which they agree.
     ///
-    /// `via` marks a value that comes through an alias, or a key that comes through `<<`.
+    /// Parts are identified by their spans, so all uses of one shared part end up in the same list.
     fn collect(&mut self, old: &Node, new: &'n Node) {
+        // The whole value comes through an alias, as in `logging: *logging`.
         if old.place.via.is_some() {
             self.values.entry(old.span()).or_default().push(Some(new));
         }
@@ -53,8 +54,10 @@ impl<'n> Outcomes<'n> {
         }
 
         for entry in tree::entries(old) {
+            // This is `None` if the translation has removed the key.
             let now = new.get(&entry.key.text);
             self.keys.entry(entry.key.span).or_default().push(now);
+            // The key is inherited, as through `<<: *defaults`.
             if entry.key.via.is_some() {
                 self.users.entry(entry.key.span).or_default().push(new);
             }
@@ -64,7 +67,8 @@ impl<'n> Outcomes<'n> {
         }
     }
 
-    /// Rewrites a `node` of an `x-` section with the translations on which all objects that use it agree.
+    /// Rewrites a `node` of an `x-` section with the translations on which all objects that use it agree, so that their
+    /// aliases can stay in the stack file. `agreed` returns their common result as its only item, if there is one.
     fn apply(&self, node: &mut Node) {
         // The node is used as a whole, as in `logging: *logging`.
         if let [Some(value)] = agreed(self.values.get(&node.span())) {
@@ -72,6 +76,7 @@ impl<'n> Outcomes<'n> {
             return;
         }
 
+        // The translation can also add keys, such as `deploy` for `mem_limit`.
         let derived = self.derived(node);
         tree::retain(node, |entry| {
             match agreed(self.keys.get(&entry.key.span)) {
@@ -89,8 +94,11 @@ impl<'n> Outcomes<'n> {
         }
     }
 
-    /// Returns the entries to add to a shared `mapping`, because all objects that merge it with `<<` got them from its
-    /// keys. An example is the `deploy` that `mem_limit` becomes.
+    /// Returns the new entries that belong in a shared `mapping`, such as `x-defaults`, instead of in each of its
+    /// `users`, the objects that merge it with `<<`.
+    ///
+    /// For example, if `x-defaults` has `mem_limit`, and that has become the same `deploy` in all users, this returns
+    /// that `deploy`.
     fn derived(&self, mapping: &Node) -> Vec<Entry> {
         let users = tree::entries(mapping).iter().filter_map(|it| self.users.get(&it.key.span));
         let users: Vec<&Node> = users.flatten().copied().collect();
@@ -100,6 +108,7 @@ impl<'n> Outcomes<'n> {
                 && mapping.get(&entry.key.text).is_none()
                 && users.iter().all(|it| it.get(&entry.key.text) == Some(&entry.node))
         };
+        // All users must have the entry, so the first one supplies the candidates.
         users
             .first()
             .into_iter()

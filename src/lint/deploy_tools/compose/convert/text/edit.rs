@@ -92,18 +92,19 @@ impl<'a> YamlEditor<'a> {
         let children = self.children(&written, column, region)?;
         let end = children.last()?.lines.end;
 
-        // An inherited entry can be overridden here, but can't be removed or have its key quoted. So the merge key must
-        // go if `new` lacks such a key, or if one is no string, such as `8080`. It must also go if its anchor is about
-        // to be removed (`has_inlined`). The entries that are still wanted are then appended below.
-        let mut merged = tree::entries(old).iter().filter(|it| it.key.via.is_some());
-        let is_merge_kept = merged.all(|it| it.key.is_text && new.get(&it.key.text).is_some())
-            && !children.iter().any(|it| it.entry.is_none() && self.has_inlined(&it.lines));
+        // An inherited entry can be overridden here, but it can't be removed, and a key such as `8080` can't get the
+        // quotes that Docker needs.
+        let mut inherited = tree::entries(old).iter().filter(|it| it.key.via.is_some());
+        let can_inherit_all = inherited.all(|it| it.key.is_text && new.get(&it.key.text).is_some());
+        // A child without an entry is a merge key. `has_inlined` says that its anchor is about to be removed.
+        let loses_anchor =
+            children.iter().any(|it| it.entry.is_none() && self.has_inlined(&it.lines));
+        let is_merge_kept = can_inherit_all && !loses_anchor;
 
-        // Edit what is there. A child without an entry is a merge key.
         for Child { entry, lines } in &children {
             match entry {
-                // An edit has changed an anchor, so the rest of the parsed tree is out of date. The next round
-                // continues.
+                // An edit has changed an anchor, so the parsed tree is out of date. The rest must wait until the text
+                // is parsed again.
                 _ if self.is_over => return Some(()),
                 Some(entry) => self.entry(entry, new.get(&entry.key.text), lines, path),
                 None if is_merge_kept => {}
@@ -159,8 +160,8 @@ impl<'a> YamlEditor<'a> {
     /// `parent` the path of its mapping.
     fn entry(&mut self, old: &Entry, new: Option<&Node>, lines: &Lines, parent: &[&str]) {
         match new {
-            // An equal entry stays, unless its key needs quotes, as `8080` does, or it has an alias that must be
-            // written out.
+            // An equal entry stays, unless its key needs quotes, as `8080` does, or it has an alias that is about to
+            // lose its anchor, and must be replaced by its value (`inlined`).
             Some(new) if old.key.is_text && is_same(&old.node, new) && !self.has_inlined(lines) => {
                 return;
             }
@@ -172,10 +173,10 @@ impl<'a> YamlEditor<'a> {
             None => self.remove_entry(&old.key.text, lines, parent),
         }
 
-        // An edit under an anchor also changes its aliases, so this round ends, and the text is parsed again. A round
-        // that only writes out aliases (`inlined`) changes no value, and can go on.
-        self.is_over |=
-            self.inlined.is_empty() && self.anchors_in(lines).any(|it| !it.uses.is_empty());
+        // While aliases are being replaced by their values, no value changes.
+        let changes_values = self.inlined.is_empty();
+        // A new value under an anchor also changes its aliases, so editing stops until the text is parsed again.
+        self.is_over |= changes_values && self.anchors_in(lines).any(|it| !it.uses.is_empty());
     }
 
     /// Queues the text edits that give the entry `old` the value `new`, keeping the comments and layout inside it.

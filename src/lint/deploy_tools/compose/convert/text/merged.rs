@@ -21,7 +21,7 @@ struct Key {
     path: Option<KeyPath>,
 }
 
-/// Adds the comments of `documents` to `text`, which has the value `root`.
+/// Copies the comments of the Compose `documents` into the stack file `text`, whose YAML tree is `root`.
 ///
 /// The stack file is an edit of the first Compose file, so the comments of the others, such as
 /// `compose.override.yml`, would otherwise be lost.
@@ -91,7 +91,7 @@ impl Finder<'_> {
     fn collect(&self, node: &Node, parent: Option<&[String]>, keys: &mut Vec<Key>) {
         for entry in tree::entries(node).iter().filter(|it| it.key.via.is_none()) {
             let start = entry.key.span.start();
-            let at = keys.len();
+            let own_index = keys.len();
             // A key is found by its span, which survives a move or a rename. A top-level one, such as `services`, goes
             // by its name.
             let is_section = parent.is_some_and(<[_]>::is_empty);
@@ -99,6 +99,7 @@ impl Finder<'_> {
             let path = by_place.or_else(|| self.path_by_name(parent?, &entry.key.text));
 
             let has_keys = entry.node.place.via.is_none() && entry.node.as_map().is_some();
+            // A comment between `start` and `end` belongs to this key. One in a mapping belongs to a key inside it.
             let end = if has_keys { start } else { entry.node.span().end() };
             keys.push(Key { start, end, path: path.clone() });
             if has_keys {
@@ -106,9 +107,10 @@ impl Finder<'_> {
             }
 
             // A comment above a section is about what this file has in it, so it goes to the first of those keys.
-            if is_section && let Some(first) = keys[at + 1..].iter().find_map(|it| it.path.clone())
+            if is_section
+                && let Some(first) = keys[own_index + 1..].iter().find_map(|it| it.path.clone())
             {
-                keys[at].path = Some(first);
+                keys[own_index].path = Some(first);
             }
         }
     }
