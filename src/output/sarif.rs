@@ -148,6 +148,7 @@ fn result(
     }
 
     let mut location = locator.location(finding.span);
+    // The keys around the finding, such as `services.web.ports`, become its logical location.
     let path = locator.outlines.path(finding.span);
     if !path.is_empty() {
         let name = path.rsplit('.').next().unwrap_or_default();
@@ -163,6 +164,7 @@ fn result(
     set("locations", json!([location]));
     set("partialFingerprints", json!({ "swarmPlan/v1": print }));
 
+    // SARIF tells the related locations of a result apart by their `id`.
     let related = finding.related.iter().enumerate().map(|(at, label)| {
         let mut location = locator.location(label.span);
         location["id"] = json!(at + 1);

@@ -16,7 +16,7 @@ use crate::review::stack_diagnostics::StackDiagnostics;
 ///
 /// A *copy* is a finding that another stack has too, and that is listed there. Copies are left out.
 pub(crate) fn in_saved_form(stacks: &[StackReport], folder: &Path) -> Vec<SavedFinding> {
-    // Copies get no fingerprint, but count among the equal findings of their stack.
+    // Copies get no fingerprint, but they count when the equal findings of their stack are numbered.
     let parts: Vec<(Vec<_>, Vec<_>)> = stacks
         .iter()
         .map(|stack| stack.findings.iter().cloned().partition(|it| it.stage.listing.is_copy))

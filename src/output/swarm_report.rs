@@ -64,8 +64,8 @@ impl<T> SwarmSection<T> {
 pub(crate) struct Swarms<T>(pub Vec<SwarmSection<T>>);
 
 impl<T> Swarms<T> {
-    /// Keeps only the first of the swarms that have the same `key`, under the names of all. Calls `on_merged` with it and
-    /// those names.
+    /// Merges the swarms that have the same `key`, such as two environments with the same plan, so that they are
+    /// printed once. The first of each group gets the names of all, and `on_merged` is called with it and those names.
     pub(super) fn merge_alike(
         &mut self,
         key: impl Fn(&T) -> Option<String>,
@@ -85,6 +85,7 @@ impl<T> Swarms<T> {
             let names =
                 join_with_and(&group.iter().map(|it| &self.0[*it].name).collect::<Vec<_>>());
             let labels = group.iter().flat_map(|it| self.0[*it].labels.clone()).collect();
+            // A section without content is not printed, but keeps its rejected stacks for the verdict.
             for copy in &group[1..] {
                 self.0[*copy].content = None;
             }
@@ -94,6 +95,7 @@ impl<T> Swarms<T> {
             }
             first.name = names;
             first.labels = labels;
+            // The heading would otherwise name the stack file of only the first swarm.
             first.file = None;
         }
     }
@@ -332,6 +334,7 @@ impl<T> Swarms<T> {
         let rest = if others.is_empty() {
             String::new()
         } else {
+            // A verdict names at most `NAMED` stacks, and the first is one of them.
             format!("; it will also reject {}", StackList::of(others).at_most(NAMED - 1))
         };
         Some(format!("Docker will reject {}: {cause}{rest}", first.label))

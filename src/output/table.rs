@@ -312,25 +312,31 @@ impl ColumnTable {
         widths
     }
 
-    /// Returns the minimum of each column for each pass of shrinking, given their `unwrapped` widths.
+    /// Returns the passes in which a table shrinks to fit the terminal, each with a minimum width for every column. A
+    /// pass is only used if the table is still too wide after the one before. `unwrapped` has the widths before
+    /// shrinking.
     ///
-    /// The first pass keeps the items of lists whole, and the next two the words. Then long words are broken, and those
-    /// in the first column last. A heading is only wrapped if the headings alone do not fit.
+    /// The first pass keeps the items of lists whole, and the next two the words. Then long words are broken, and
+    /// those in the first column last. A heading is only wrapped if the headings alone do not fit.
     fn minimum_widths(&self, unwrapped: &[usize]) -> Vec<Vec<usize>> {
         let last = unwrapped.len() - 1;
         let longest_words: Vec<_> = (0..=last).map(|it| self.longest_piece(it, " ")).collect();
+        // Unlike `longest_words`, this also keeps a column of short words wide enough to read.
         let whole_words: Vec<_> = (0..=last)
             .map(|it| longest_words[it].max(NARROWEST_PROSE.min(unwrapped[it])))
             .collect();
         let mut whole_items: Vec<_> =
             (0..last).map(|it| self.longest_piece(it, ", ").max(whole_words[it])).collect();
+        // The last column has sentences instead of lists.
         whole_items.push(whole_words[last].max(COMFORTABLE_PROSE));
         let short_words: Vec<_> = longest_words.iter().map(|it| NARROWEST_PROSE.min(*it)).collect();
+        // The first column has the names of the rows.
         let mut whole_names = short_words.clone();
         whole_names[0] = longest_words[0];
 
         let mut passes =
             vec![whole_items, whole_words, longest_words, whole_names, short_words.clone()];
+        // A wide last column keeps its width until the words in all other columns are broken.
         if self.has_wide_last_column {
             for minimums in &mut passes {
                 minimums[last] = minimums[last].max(WIDE_PROSE);
@@ -339,6 +345,7 @@ impl ColumnTable {
         // This leaves room for an indentation and one character.
         let narrowest = vec![GAP + 1; unwrapped.len()];
         passes.extend([short_words, narrowest.clone()]);
+        // Every pass but the last keeps the headings on one line.
         for minimums in &mut passes {
             for (minimum, head) in minimums.iter_mut().zip(&self.heads) {
                 *minimum = head.width().max(*minimum);
@@ -396,7 +403,10 @@ fn wrap_hanging(text: &str, width: usize, indent: usize, breaks: &[&str]) -> Vec
         .collect()
 }
 
-/// Appends `text` to the `lines`. If it is too long for a line of its own, it is split at the first of the `separators`.
+/// Appends `text` to the last of the `lines` if it fits in `width`, or else starts a new line with `indent` spaces.
+///
+/// A text that is too long even for a line of its own is split after each occurrence of the first of the `separators`.
+/// Pieces that are still too long are split at the next separator, and overflow once none is left.
 fn add_wrapped(
     text: &str,
     width: usize,

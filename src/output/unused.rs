@@ -116,7 +116,8 @@ impl UnusedReport<'_> {
         ))
     }
 
-    /// Like [`Self::json`], with commands that reach `swarm`.
+    /// Writes the report of `unused` as JSON: the objects that nothing uses, and the commands that remove them from
+    /// `swarm`.
     pub(crate) fn json_for(
         &self,
         swarm: &SwarmSelection,
@@ -127,6 +128,7 @@ impl UnusedReport<'_> {
             id: &it.id,
             name: &it.name,
             stack: it.stack.as_deref(),
+            // The reason why no command removes it, worded for a single object.
             spared: it.spared.as_ref().map(|reason| explain(reason, 1)),
         });
         let document = Document {

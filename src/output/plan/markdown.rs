@@ -54,6 +54,8 @@ pub(super) fn write_swarm(
     // If the real nodes are unknown, the report hides the made-up ones unless the user has asked about them.
     let assumption = wording::assumed_nodes(planned).filter(|_| !planned.hides_nodes());
     assumption.iter().chain(&swarm.remarks).try_for_each(|it| writeln!(out, "\n{}", rich(it)))?;
+    // With `--down` or `--drain`, updates are planned on the nodes that are left. The section lists only servers, so it
+    // would be empty for a stack of migrations or cron jobs.
     if let Some(remaining) = planned.on_remaining_nodes()
         && remaining.plan.updates.iter().any(|it| wording::updates_server(plan, it))
     {
@@ -137,7 +139,10 @@ fn write_updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     mermaid::updates(plan, out)
 }
 
-/// Writes a table with its headings in lower case.
+/// Writes a table as Markdown, with its column headings in lower case.
+///
+/// The title of a group, such as the services of a stack, becomes a bold row. A group with an empty title, such as a
+/// stack with one service, gets no such row.
 pub(in crate::output) fn table(table: &ColumnTable, out: &mut dyn Write) -> io::Result<()> {
     let heads: Vec<String> =
         table.heads.iter().map(|it| escape_markdown(&it.to_lowercase())).collect();
@@ -154,7 +159,7 @@ pub(in crate::output) fn table(table: &ColumnTable, out: &mut dyn Write) -> io::
             lines.join("<br>")
         });
         let mut cells: Vec<_> = cells.collect();
-        // Markdown has no indentation, so a row that is a group of its own must look like a heading.
+        // Markdown has no indentation, so make a row without a title bold, or it seems to belong to the group above.
         if has_headings && group.is_some_and(String::is_empty) {
             cells[0] = format!("**{}**", cells[0]);
         }

@@ -17,7 +17,8 @@ struct IpSet {
     addresses: Vec<String>,
 }
 
-/// Returns the sets that have addresses.
+/// Returns firewalld's IP sets for the addresses of the nodes (`peers`): one for IPv4 and one for IPv6, because a set
+/// can't mix them. A set that would be empty is left out.
 fn ip_sets(peers: &Peers) -> Vec<IpSet> {
     let sets = [
         IpSet {

@@ -6,6 +6,7 @@ use crate::output::markdown::message_to_markdown;
 use crate::output::plan::markdown_table;
 use crate::output::ports::{PortsReport, words};
 
+/// Writes the report of `ports` as Markdown: the verdict, and then a table of ports and the notes for each swarm.
 pub(super) fn write(report: &PortsReport, out: &mut dyn Write) -> io::Result<()> {
     report.swarms.write_markdown(&report.conclusion(), out, |ports, out| {
         let table = words::table(ports);

@@ -91,7 +91,8 @@ impl PortsReport<'_> {
         }
     }
 
-    /// Returns the findings, the closing paragraph and the verdict.
+    /// Returns the parts of the report that all swarms share: the findings, the closing paragraph, what was not
+    /// checked, and the verdict.
     pub(super) fn conclusion(&self) -> Conclusion {
         let findings = self.swarms.findings(self.shows_notes, |ports| {
             [ports.errors.to_vec(), words::blocked_findings(&ports.matrix)].concat()
@@ -100,10 +101,11 @@ impl PortsReport<'_> {
         let rules = self.rules_command.as_ref();
         let rules = rules.map(|it| format!("Run `{it}` to generate firewall rules."));
         let mut closing = Vec::from_iter(self.swarms.contents().find_map(words::cluster_ports));
+        // Suggest only one command. Repairing a stack that Docker rejects comes before generating rules.
         closing.extend(self.swarms.check_advice().or(rules));
         let main_limit = self.swarms.contents().find_map(words::unknown_firewall);
 
-        // The verdict names the rejected stacks.
+        // The verdict already names the rejected stacks, so they are not listed as unchecked too.
         let mut gaps: Gaps = self.swarms.contents().map(|it| &it.gaps).collect();
         gaps.remove(GapKind::RefusedStacks);
 

@@ -43,7 +43,8 @@ pub(super) fn published(matrix: &Matrix, tool: &str, out: &mut dyn Write) -> io:
 /// Writes the commands that open some ports, with the given indentation.
 type Part<'p> = dyn Fn(&[&Row], &str, &mut dyn Write) -> io::Result<()> + 'p;
 
-/// Groups the quoted host names by the indexes of the `rows` that their nodes need.
+/// Groups the nodes that need the same ports, such as all workers, so that they can share a branch of a shell `case`.
+/// Each key has indexes into `rows`, and its value has the host names, quoted for the shell.
 fn hosts_by_needs(matrix: &Matrix, rows: &[&Row]) -> IndexMap<Vec<usize>, Vec<String>> {
     let mut needs: Vec<Vec<usize>> = vec![Vec::new(); matrix.cluster.nodes.len()];
     for (index, row) in rows.iter().enumerate() {

@@ -22,11 +22,11 @@ pub(super) fn result(swarms: &Swarms<SwarmPorts>) -> Option<SwarmResult> {
         worst.truncate(1);
     }
 
-    // Among several swarms, name the stacks if they have a problem, or if the good news does not hold for all.
-    // `Unconfirmed` only lists the ports that matter, and so promises nothing for the other swarms. A single swarm is
-    // named by its title.
+    // `Unconfirmed` only lists the ports that matter, and so makes no promise that could be false for other swarms.
     let is_about_some =
         worst.len() < swarms.contents().count() && outcome != PortsOutcome::Unconfirmed;
+    // Among several swarms, name the stacks if they have a problem, or if the good news does not hold for all. A single
+    // swarm is named by its title.
     let subject = if swarms.needs_names() && (is_problem(outcome) || is_about_some) {
         Some(VerdictSubject::Stacks(labels.concat()))
     } else if swarms.are_several() {

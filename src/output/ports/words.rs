@@ -333,6 +333,7 @@ pub(super) fn blocked(matrix: &Matrix, group: &Group) -> Option<Blocked> {
     let mut what = Vec::new();
     for Blockers { nodes, ports, from } in &blockers {
         let verb = if nodes.len() == 1 { "blocks" } else { "block" };
+        // Clients use the published ports. For a port between nodes, an empty `from` stands for all other nodes.
         let whom = if !group.purpose.is_inner() {
             "clients".to_owned()
         } else if from.is_empty() {
@@ -367,7 +368,8 @@ fn how_to_open(matrix: &Matrix, group: &Group, blockers: &[Blockers]) -> String 
     join_with_and(&fixes)
 }
 
-/// Returns the text of `--show notes`.
+/// Returns the text of `--show notes`: firewall advice for each kind of port that the swarm has. A single node gets
+/// none about the traffic of overlay networks, which only flows between nodes.
 pub(super) fn notes(matrix: &Matrix) -> Vec<String> {
     let data_path = matrix.rows.iter().find(|it| it.purpose == Purpose::DataPath);
     let data_path = data_path.filter(|_| !has_one_node(matrix)).map(|row| {

@@ -69,7 +69,8 @@ fn simplify(schema: &mut Schema) {
     simplify_optional_fields(keywords);
 }
 
-/// Lists the variants of an enum under `enum`. Schemars uses `oneOf` if they have doc comments.
+/// Simplifies the JSON Schema of a Rust enum to a list of strings under `enum`. Schemars uses `oneOf` instead if the
+/// variants have doc comments.
 fn merge_variants(keywords: &mut Map<String, Value>) {
     let Some(Value::Array(variants)) = keywords.get("oneOf") else { return };
     let mut values = Vec::new();
@@ -77,6 +78,7 @@ fn merge_variants(keywords: &mut Map<String, Value>) {
         match (variant.get("const"), variant.get("enum")) {
             (Some(value), _) => values.push(value.clone()),
             (_, Some(Value::Array(several))) => values.extend_from_slice(several),
+            // A variant with fields is no plain string, so `oneOf` has to stay.
             _ => return,
         }
     }

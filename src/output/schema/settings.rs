@@ -185,7 +185,8 @@ fn docker_versions() -> Vec<Value> {
     names.chain(numbers).chain([json!("20.10"), json!(20.10), json!("29.7"), json!(29.7)]).collect()
 }
 
-/// Returns the schema of `[rules]`, whose keys are the ids of rules and policies.
+/// Returns the schema of `[rules]`, whose keys are the ids of rules and policies. The ids of renamed and removed rules
+/// are still valid, but are marked as deprecated.
 fn rules_table(generator: &mut SchemaGenerator) -> Schema {
     let current: Vec<_> = rules::BUILT_IN.iter().map(|it| it.id).collect();
     let mut former: Vec<_> = rules::BUILT_IN.iter().flat_map(|it| it.formerly).copied().collect();
@@ -196,10 +197,10 @@ fn rules_table(generator: &mut SchemaGenerator) -> Schema {
     generator.definitions_mut().insert("former-rule".to_owned(), former);
     generator.definitions_mut().insert("rule".to_owned(), json!({ "enum": current }));
 
-    let [current, former] = built_in_ids();
+    let [current_ref, former_ref] = built_in_ids();
     json_schema!({
         "type": "object",
-        "propertyNames": { "anyOf": [current, former, { "pattern": POLICY_ID }] },
+        "propertyNames": { "anyOf": [current_ref, former_ref, { "pattern": POLICY_ID }] },
         "additionalProperties": generator.subschema_for::<RuleValue>(),
     })
 }

@@ -70,8 +70,9 @@ impl ChangeOmissions {
         let repairs = (self.repaired > 0)
             .then(|| format!("this change fixes {}", format_count(self.repaired, "problem")));
         let unchecked = gaps.has_stacks_beyond_limit().then(|| STACKS_BEYOND_LIMIT.to_owned());
-        let parts: Vec<_> =
-            [verdict].into_iter().chain(doubts.count().or(unchecked).or(repairs)).collect();
+        // The line gets only one remark, and what is not known matters more than what is fixed.
+        let remark = doubts.count().or(unchecked).or(repairs);
+        let parts: Vec<_> = [verdict].into_iter().chain(remark).collect();
 
         let mut sentences = Vec::from_iter(failure.map(|it| format!("Also, {it}.")));
         sentences

@@ -101,6 +101,7 @@ impl Corrections {
         })
     }
 
+    /// Says which stack names were `guessed` from file paths, and how to correct them. Returns `None` if none was.
     fn inferred_names(&self) -> Option<String> {
         let names: Vec<_> = self.guessed.iter().map(|it| format!("`{it}`")).collect();
         let list = join_abbreviated(&names);

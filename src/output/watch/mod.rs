@@ -244,6 +244,7 @@ impl WatchView {
         let Some(task) = &stall.task else { return format!("no progress for {duration}") };
 
         let state = match task.state {
+            // The deploy only waits for a running task that has to complete, such as a job, which may well be working.
             "running" => return format!("{} has been running for {duration}", task.name),
             "preparing" => "is preparing, which includes pulling its image",
             "starting" => "has not passed its health check yet",
@@ -332,7 +333,8 @@ impl WatchView {
         }
     }
 
-    /// Describes a failed task: `shop_web.1 on w2 failed with exit code 1`.
+    /// Describes a failed task: `shop_web.1 on w2 failed with exit code 1`. If Swarm has recorded another error than a
+    /// failed health check or an exit code, it quotes that error instead.
     fn cause(&self, cause: &Cause) -> String {
         let place = self.on_node(&cause.node);
         let error = TaskError::reported(&cause.error, None);

@@ -91,13 +91,13 @@ impl WatchDetails {
             let Some(service) = self.state.running.services.get(name) else { continue };
 
             let versions = service.versions();
-            // A deploy does not restart a task that its restart policy has given up on. `is_given_up` shows that only a
-            // moment after the failure, so infer it too. A job runs again with every deploy, and a scheduled service at
-            // its next run.
-            let is_just_given_up = progress.state == State::Failed
-                && !service.spec.mode.is_job()
-                && self.details.get(name).is_none_or(|it| !it.has_next_run)
-                && versions.has_failed_slot();
+            // A job runs again with every deploy, and a scheduled service at its next run.
+            let runs_again = service.spec.mode.is_job()
+                || self.details.get(name).is_some_and(|it| it.has_next_run);
+            // A deploy does not restart a task that its restart policy has given up on. `is_given_up` below shows that
+            // only a moment after the failure, so infer it from the state too.
+            let is_just_given_up =
+                progress.state == State::Failed && !runs_again && versions.has_failed_slot();
             // The update has stopped halfway: the new version fails, but some tasks still serve.
             if versions.current() == VersionState::Failed && versions.serving().next().is_some() {
                 sentences.push(format!("While {name} is failing, each deploy of this version will stop another working old task."));
@@ -152,7 +152,11 @@ impl WatchDetails {
         reasons.iter().try_for_each(|it| page.line(0, it))
     }
 
-    /// Names the callers that keep their new version after the undo, with the commands that take them back too.
+    /// Names the services that this deploy also changed, and that call one which is to be undone. These callers keep
+    /// their new version, unless the user undoes them too.
+    ///
+    /// If the settings of both sides have changed, as with a new password, the two may be `tied`, and the caller's own
+    /// undo is shown. The others are only named.
     fn write_changed_callers(&self, page: &mut TerminalPage) -> io::Result<()> {
         let (tied, others): (Vec<_>, Vec<_>) =
             self.changed_callers().into_iter().partition(|it| it.undo.is_some());

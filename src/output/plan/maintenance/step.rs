@@ -96,9 +96,9 @@ impl<'a> ShownMaintenanceStep<'a> {
         managers: ManagerFacts,
         dependents: &Dependents,
     ) -> Self {
-        // Pair each service on the node with its number of tasks once the node is active again.
         let SwarmPlan { plan, selection: swarm, .. } = *planned;
         let failure = wording::FailureText::new(planned, &step.drain);
+        // Pair each service on the node with its number of tasks once the node is active again.
         let hits = step.drain.hits.iter().zip(&step.restored);
         let effect = |(hit, restored): (&Hit, &usize)| {
             let moves = step.drain.moves_of(hit.service);
@@ -133,6 +133,7 @@ impl<'a> ShownMaintenanceStep<'a> {
 
         let is_only_node = plan.cluster.nodes.len() == 1;
         let node = plan.node(step.node);
+        // Tasks can be waiting for a node that is drained already.
         let is_awaited = !step.awaited_by.is_empty();
         Self { node, role, has_quorum, quorum, services, actions, is_awaited, is_only_node }
     }
@@ -278,13 +279,15 @@ fn actions(
 
     let is_drained = availability == Availability::Drain;
     let mut actions = Vec::new();
-    // The command returns once the update has ended.
+    // The drain would stop all tasks of these services at once, so spread them with `docker service update --force`.
+    // That command returns once the update has ended, and so needs no step that waits for it.
     for service in &step.spread_first {
         let name = plan.shown_name(*service);
         actions.push(MaintenanceAction::Wait(format!(
             "All tasks of {name} are on this node by now, so spread them first."
         )));
         actions.push(MaintenanceAction::Run(SuggestedCommand::restart_service(swarm, name).into()));
+        // The forced update may leave the tasks on too few nodes, so say what to do then.
         if let Some(update) = step.uneven_updates.iter().find(|it| it.service == *service) {
             let SpreadFallback { text, commands } = SpreadFallback::new(plan, swarm, *update);
             actions.push(MaintenanceAction::Wait(text));
@@ -326,7 +329,8 @@ fn actions(
 }
 
 impl<'a> Effect<'a> {
-    /// Describes what a drain does to one service.
+    /// Describes what a drain does to one service. `closed_ports` is the sentence about its ports in host mode that
+    /// stop answering on the drained node.
     fn new(
         plan: &'a Plan,
         drain: Drain,
@@ -365,7 +369,9 @@ impl<'a> Effect<'a> {
         let mut sentences = vec![effect.describe_task_counts(plan, node, moves)];
         for loss in losses {
             sentences.extend(match loss {
+                // These tasks do not start again by themselves, so name the command that starts them.
                 ActionCost::TasksForGood(_) => Some(format!("{loss}; `{restart}` tries again.")),
+                // Each port that moves is a separate cost, but all get the same sentence. `dedup` drops the copies.
                 ActionCost::Address(_) => wording::dead_address(plan, moves),
                 _ => Some(loss.sentence()),
             });
@@ -373,6 +379,7 @@ impl<'a> Effect<'a> {
         }
         sentences.dedup();
 
+        // If the ports move with their tasks, a sentence above already says that they stop answering.
         sentences.extend(closed_ports.filter(|_| effect.moved_ports.is_empty()));
         effect.text = sentences.join(" ");
         effect

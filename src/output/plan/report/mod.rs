@@ -215,17 +215,18 @@ fn single_points_of_failure(swarms: &Swarms<SwarmSummary>) -> Vec<String> {
     swarms.named().filter_map(|(name, it)| sentence(it, &format!(" for {name}"))).collect()
 }
 
-/// Returns the findings of the rules, starting with those that fail the deploy.
+/// Returns the findings of the rules as printable blocks, starting with those that fail the deploy.
 fn findings(planned: &SwarmPlan) -> Vec<FindingBlock> {
     let mut findings = Vec::from_iter(planned.status_findings);
     findings.sort_by_key(|it| !it.fails_deploy);
     let nodes = &planned.plan.cluster.nodes;
+    // A node of `--add` is in no file, so its values have empty spans.
     let has_added_node = || nodes.iter().any(|it| it.name.place.span.end() == 0);
     let blocks = findings.into_iter().map(|finding| {
         let mut block = planned.block(finding);
         block.stacks =
             planned.deploys_with(finding).map(|it| planned.labels[it].to_owned()).collect();
-        // A node of `--add` is in no file, so its values have no span.
+        // A finding about such a node has no line to point at.
         if finding.span.end() == 0 && has_added_node() {
             block.locations.clear();
         }

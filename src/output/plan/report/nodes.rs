@@ -97,6 +97,7 @@ pub(super) fn table(planned: &SwarmPlan, risks: &NodeRisks) -> (ColumnTable, Vec
         );
         cells.push(failure_cell(&rows, planned));
         table.rows.push(cells);
+        // A shared row only describes the failure of its first node, and of those whose failure does the same.
         shown.extend(rows.iter().filter(|it| it.cost == rows[0].cost).map(|it| it.node));
     }
     (table, risks.notes(&shown))

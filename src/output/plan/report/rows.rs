@@ -119,21 +119,13 @@ impl<'a> RowBuilder<'_, 'a> {
             if self.planned.hides_nodes() { self.needs() } else { self.placement() };
         let UpdateColumn { cell: mut update, downtime, mut forecast } = self.update();
 
-        // Don't repeat a problem that the simulation has already put into the row. If it has, skip
-        // `service-not-running`, and a finding that stops the tasks or the deploy if it is about placement, or if the
-        // nodes reject this service's tasks.
+        // Don't repeat a problem that the simulation has already put into the row.
         let has_simulated_problem = nodes.problem().or(update.problem()).is_some();
-        let adds_information = |it: &&&ReportedFinding| {
-            let is_placement_or_rejection =
-                is_of_placement(it) || self.service.is_rejected(self.planned.plan.facts);
-            let is_simulated = (is_placement_or_rejection
-                && it.stage.stops != FailureScope::Nothing)
-                || RuleTopic::of(it.rule) == RuleTopic::ServiceDown;
-            !(has_simulated_problem && is_simulated)
-        };
+        let is_shown =
+            |finding: &ReportedFinding| has_simulated_problem && self.is_simulated_too(finding);
         // Take the first finding that fails the deploy, or else the first of all.
         if let Some(worst) =
-            findings.iter().filter(adds_information).min_by_key(|it| !it.fails_deploy)
+            findings.iter().filter(|it| !is_shown(it)).min_by_key(|it| !it.fails_deploy)
         {
             let cause = worst.short_cause();
             let status = if worst.fails_deploy { StatusSymbol::Fails } else { StatusSymbol::Risk };
@@ -151,10 +143,10 @@ impl<'a> RowBuilder<'_, 'a> {
             update = TableCell::of_problem(StatusSymbol::Fails, "will fail");
             forecast = None;
         }
-        // A cell has room for one mark, and a failure matters more than a risk.
-        let is_worst =
+        // A cell has room for one mark, so a violation of `min-available` must be worse than the problem that it shows.
+        let is_violation_worse =
             update.problem().is_none_or(|it| it != StatusSymbol::Fails && it != self.fault);
-        if is_worst && self.violates_min_available() {
+        if is_violation_worse && self.violates_min_available() {
             update = update.with_mark(self.fault, "fewer tasks than `min-available`");
         }
 
@@ -168,6 +160,17 @@ impl<'a> RowBuilder<'_, 'a> {
             forecast,
             downtime,
         }
+    }
+
+    /// Whether a finding is about a kind of problem that the simulation finds too: the service is down, or its tasks
+    /// cannot start because they get no node or the nodes reject them.
+    fn is_simulated_too(&self, finding: &ReportedFinding) -> bool {
+        let is_placement_or_rejection =
+            is_of_placement(finding) || self.service.is_rejected(self.planned.plan.facts);
+        // A finding that stops neither the tasks nor the deploy is about another problem.
+        let stops_something = finding.stage.stops != FailureScope::Nothing;
+        (is_placement_or_rejection && stops_something)
+            || RuleTopic::of(finding.rule) == RuleTopic::ServiceDown
     }
 
     /// Returns two cells for a service in a report that shows the nodes: its running and desired tasks, such as `2/4`,
@@ -252,12 +255,15 @@ impl<'a> RowBuilder<'_, 'a> {
         Some(wording::nowhere(plan, pending))
     }
 
-    /// Like [`Self::placement`], for nodes that are not known.
+    /// Returns two cells for a service whose real nodes are unknown: its desired number of tasks, and what it needs
+    /// from a node, such as `node.role == worker, 2 CPUs`.
+    ///
+    /// The simulation has used made-up nodes, so a problem that it finds is only marked as a risk.
     fn needs(&self) -> (TableCell, TableCell) {
         let service = self.service;
         let mut needs = node_needs(service.spec);
         if self.planned.constraints_in_place_of_nodes(service).is_some() {
-            // The simulation has pinned it to a made-up node.
+            // For `node.hostname == ${DB_NODE}`, the spec names the node that the simulation has assumed. Leave it out.
             needs.retain(|it| !pins_to_one_node(it));
         }
         if let Some(unknown) = self.planned.unknown_placement.get(service.name) {
@@ -290,7 +296,7 @@ impl<'a> RowBuilder<'_, 'a> {
     fn update(&self) -> UpdateColumn {
         let planned = self.planned;
         let plan = planned.plan;
-        // Tasks that have no node are still worth their own explanation.
+        // Without a quorum, Swarm rejects every update. If tasks are missing too, explain that instead.
         if !plan.quorum.is_kept() && self.missing_tasks().is_none() {
             return TableCell::of_problem(self.fault, "not possible without a quorum").into();
         }
@@ -337,9 +343,13 @@ impl<'a> RowBuilder<'_, 'a> {
     /// Says what a deploy to a running swarm does to a service whose tasks it does not replace, such as `new` or
     /// `unchanged`. Returns `None` if the row should describe an update instead.
     fn fate_without_update(&self) -> Option<&'static str> {
-        // Without the running services, there is nothing to compare with. A job runs again with every deploy.
+        // Without the running services, there is nothing to compare with.
         let knows_swarm = self.replaces_tasks || self.planned.plan.cluster.running.is_some();
-        if !knows_swarm || self.service.spec.mode.is_job() {
+        if !knows_swarm {
+            return None;
+        }
+        // A job runs again with every deploy.
+        if self.service.spec.mode.is_job() {
             return None;
         }
         // The simulation assumes that an unknown value, as in `image: api:${TAG}`, is the one that runs. `assumed` is

@@ -84,7 +84,8 @@ fn order_of_stacks(planned: &SwarmPlan, services: &ServiceTable) -> Option<Strin
     let calls: BTreeSet<_> = calls.collect();
     let networks: BTreeSet<_> = planned.network_users.iter().copied().collect();
 
-    // A proxy calls the stacks that need its network. Docker insists on the network, so that decides.
+    // A call sets no order if the opposite order is needed too. For example, a proxy calls the stacks that join its
+    // network. Docker rejects those until the network exists, so the proxy comes first.
     let one_way = calls.iter().filter(|(first, user)| {
         !calls.contains(&(user, first)) && !networks.contains(&(user, first))
     });
@@ -93,6 +94,7 @@ fn order_of_stacks(planned: &SwarmPlan, services: &ServiceTable) -> Option<Strin
         users.entry(first).or_default().insert(user);
     }
 
+    // The sentence has to stay short, so it starts with the stacks that most others use, and counts long lists.
     let mut users = Vec::from_iter(users);
     users.sort_by_key(|(_, users)| std::cmp::Reverse(users.len()));
     let clauses = users.iter().take(MAX_EARLIER_STACKS).map(|(first, users)| match users.len() {
@@ -235,16 +237,22 @@ impl SwarmSummary<'_> {
             return vec!["To keep a service with its data, add `node.hostname == NODE` to its `deploy.placement.constraints`, naming the node that has the data. Shared storage needs no constraint.".to_owned()];
         }
 
-        let interrupted = || self.services.rows().filter(|it| it.downtime.is_some());
+        let interrupted = self.services.rows().filter(|it| it.downtime.is_some());
         let edits = outage_advice(
             planned.entrances,
-            interrupted().map(|it| it.service.spec),
+            interrupted.map(|it| it.service.spec),
             planned.plan.facts,
         );
         if !edits.is_empty() {
             return edits.iter().map(|it| sentence(it)).collect();
         }
+        Vec::from_iter(self.start_first_advice())
+    }
 
+    /// Suggests `order: start-first` for the services that are down during an update, and whose old and new tasks can
+    /// safely run side by side. They also need a health check, or Swarm stops the old task before the new one is ready.
+    fn start_first_advice(&self) -> Option<String> {
+        let planned = &self.planned;
         // A service without clients can be a worker or a scheduler, which must not run twice.
         let dependents = planned.dependents();
         let has_clients = |service: &PlannedService| {
@@ -254,7 +262,10 @@ impl SwarmSummary<'_> {
         let can_start_first = |ServiceRow { service, .. }: &&ServiceRow| {
             stops_all_tasks(service.spec) && can_overlap(service.spec) && has_clients(service)
         };
-        let services: Vec<_> = interrupted().filter(can_start_first).map(|it| it.service).collect();
+        let interrupted = self.services.rows().filter(|it| it.downtime.is_some());
+        let services: Vec<_> = interrupted.filter(can_start_first).map(|it| it.service).collect();
+
+        // `test: ["NONE"]` turns the check off. Without a check in the spec, the image can still be known to have one.
         let has_health_check = |service: &PlannedService| {
             let written = service.spec.task_template.container_spec.healthcheck.as_ref();
             let command = written.and_then(|it| it.test.first());
@@ -272,9 +283,9 @@ impl SwarmSummary<'_> {
             all if all == names.len() => " and a health check".to_owned(),
             _ => format!(", and give {} a health check", join_abbreviated(&unchecked)),
         };
-        Vec::from_iter((!names.is_empty()).then(|| {
+        (!names.is_empty()).then(|| {
             let names = join_abbreviated(&names);
             format!("To reduce the downtime of {names}, use `order: start-first`{health_check}.")
-        }))
+        })
     }
 }

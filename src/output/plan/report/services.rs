@@ -195,6 +195,7 @@ impl<'a> ServiceTable<'a> {
         } else {
             format!("interrupts {}", format_count(interrupted.len(), "service"))
         };
+        // Mention the update methods that differ from the usual one of the table, as in `some start-first`.
         let differences: BTreeSet<_> = rows.iter().flat_map(|it| self.differences(it)).collect();
         let update =
             TableCell::from(update).with_details(differences.iter().map(|it| format!("some {it}")));
@@ -203,11 +204,15 @@ impl<'a> ServiceTable<'a> {
     }
 }
 
-/// Numbers the steps of one stack, and sorts its rows by them. The order is per stack, because people deploy stacks.
+/// Fills in the column ORDER for the `rows` of one stack, and sorts them by it. Where possible, an `updated` service
+/// comes after those that it needs. The order is per stack, because people deploy stacks.
+///
+/// A service that can be deployed at any time gets no number, and comes last.
 fn sort_by_order(rows: &mut [ServiceRow], updated: &BTreeSet<&str>, planned: &SwarmPlan) {
     let dependencies = &planned.connections.dependencies;
     let names = rows.iter().map(|it| it.service.name).filter(|it| updated.contains(it)).collect();
     let steps = dependencies.without_independent(&dependencies.steps(&names));
+    // With a single step, there is no order to follow.
     if steps.len() < 2 {
         return;
     }

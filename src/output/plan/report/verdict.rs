@@ -239,6 +239,7 @@ fn result_despite_findings<'a>(
 
 /// Says which tasks might not start because of some `risks`. There must be at least one.
 fn uncertain_start<'a>(planned: &SwarmPlan<'a>, risks: &[&'a ReportedFinding]) -> String {
+    // A missing required variable stops the whole deploy, which is worse than tasks that might not start.
     let lacks_required_variable = |finding: &&&ReportedFinding| {
         finding.stage.stops == FailureScope::Deploy
             && rules::definition(finding.rule).has(RuleTag::LosesVariable)

@@ -53,7 +53,8 @@ impl<'a> FailureCosts<'a> {
         Self { planned: *planned, dependents, route_count, names: names.collect() }
     }
 
-    /// Returns the facts about a failure, one on each line. It leaves out the `shared_ports`, which close on any node.
+    /// Returns the cell under "IF IT FAILS", with a line for each effect of a failure, such as `stays down: db`. It
+    /// leaves out the `shared_ports`, which close on any node.
     pub(in crate::output::plan) fn cell(
         &self,
         lost: &FailureText,
@@ -93,7 +94,7 @@ impl<'a> FailureCosts<'a> {
         }
         let plan = self.planned.plan;
         if !plan.quorum.is_kept() {
-            // A quorum that is already lost is not the cost of this failure.
+            // The quorum is lost already, and so is no cost of this failure. But without it, Swarm replaces no task.
             if failure.nodes.iter().any(|it| plan.loads[*it as usize].tasks > 0) {
                 facts.push((None, "its tasks are not replaced".to_owned()));
             }
@@ -174,19 +175,22 @@ impl<'a> FailureCosts<'a> {
     /// Returns the cell under "IF IT FAILS" for a failure with no outage to list, such as
     /// `no outage, unless db is here`.
     fn describe_harmless(&self, lost: &FailureText) -> String {
-        let result = match (lost.effect.closed_ports.is_empty(), lost.effect.stops_unrelated) {
-            // A plan without `labels`, as in a diff, does not know what its services need from other stacks.
-            (true, _) if self.planned.labels.is_empty() => {
-                format!("every service of {} keeps a task", self.planned.title())
-            }
-            // A service stops, but the selected stacks do not need it.
-            (true, true) if self.planned.labels.len() > 1 => {
-                "no outage for these stacks".to_owned()
-            }
-            (true, true) => format!("no outage for {}", self.planned.title()),
-            (true, false) => "no outage".to_owned(),
+        let closes_ports = !lost.effect.closed_ports.is_empty();
+        let result = if closes_ports {
             // These ports close with any node, so a note below the table names them.
-            (false, _) => "only its own ports close".to_owned(),
+            "only its own ports close".to_owned()
+        } else if self.planned.labels.is_empty() {
+            // A plan without the `labels` of its stacks, as in a diff, does not know what they need from other stacks.
+            format!("every service of {} keeps a task", self.planned.title())
+        } else if lost.effect.stops_unrelated {
+            // A service stops that the selected stacks do not need, so only speak for those.
+            if self.planned.labels.len() > 1 {
+                "no outage for these stacks".to_owned()
+            } else {
+                format!("no outage for {}", self.planned.title())
+            }
+        } else {
+            "no outage".to_owned()
         };
 
         // The plan has these services elsewhere, but Swarm might have put them on this node. Those with data are summed

@@ -115,7 +115,8 @@ impl<'a> FailureText<'a> {
             .collect()
     }
 
-    /// Describes a service that is on the lost nodes.
+    /// Describes what a failure does to a service with tasks on the lost nodes (`hit`). Further sentences name the
+    /// ports that stop answering, the affected `dependents`, and the new nodes of its tasks.
     pub(in crate::output::plan) fn hit_service(
         &self,
         hit: &Hit,
@@ -124,6 +125,7 @@ impl<'a> FailureText<'a> {
         let Self { planned, failure, .. } = self;
         let plan = planned.plan;
         let moves = failure.moves_of(hit.service);
+        // If the plan has picked the one node of this service among several, the real swarm may have it elsewhere.
         let assumption = planned.failures.guessed(hit.service).zip(moves.first());
         let sentences = [
             assumption

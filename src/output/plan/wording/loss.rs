@@ -165,7 +165,7 @@ fn fates(plan: &Plan, failure: &Failure) -> Vec<String> {
     }
 
     let name = |(service, tasks): (&usize, &usize)| {
-        // With several stacks, the name of the stack is not the title, and has to stay.
+        // In the plan of one stack, `shop_web` is shortened to `web`. With several stacks, the prefix has to stay.
         let name = Namespace(plan.stack).strip(plan.shown_name(*service));
         if *tasks == 1 { name.to_owned() } else { format!("{name} ×{tasks}") }
     };
@@ -175,7 +175,8 @@ fn fates(plan: &Plan, failure: &Failure) -> Vec<String> {
     fates.iter().map(line).collect()
 }
 
-/// Returns the sort rank and the description of a task's outcome.
+/// Describes what becomes of a task on a lost node, for the summary of a failure. The number is its rank in that
+/// summary, where 0 is the worst and comes first. `left_behind` is empty unless the task has data on that node.
 fn fate(task: &DisplacedTask) -> (u8, &'static str) {
     match (&task.outcome, task.left_behind.is_empty()) {
         (Outcome::To(_), true) => (7, "replaced on other nodes"),

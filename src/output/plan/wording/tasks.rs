@@ -72,7 +72,8 @@ pub(in crate::output::plan) fn node_names(plan: &Plan, nodes: &[u32]) -> String 
     with_ranges(plan, &nodes.iter().map(|it| (*it, 1)).collect::<Vec<_>>())
 }
 
-/// Lists nodes with their numbers of tasks. The nodes of a range all have the same number.
+/// Lists nodes with their numbers of tasks, as in `m1, w1 ×2`. Nodes with consecutive names and the same number of
+/// tasks form one range. Of a long list, only the start is named, and the remaining nodes are counted.
 fn with_ranges(plan: &Plan, counts: &[(u32, usize)]) -> String {
     let runs = runs(counts, |(node, tasks), (next, next_tasks)| {
         tasks == next_tasks && is_next_name(plan.node(*node), plan.node(*next))

@@ -173,6 +173,7 @@ pub(in crate::output::plan) fn crash(
     let spec = plan.services[update.service].spec;
     let unhealthy = unhealthy_result(spec, update, entrances)
         .map(|it| format!("If the new version never becomes healthy, {it}."));
+    // The simulated crash comes just after Swarm counts the task as running, which a health check delays.
     let moment = if entrances.of(spec).has_health_check == Some(true) {
         "passing its health check"
     } else {

@@ -159,6 +159,7 @@ pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cau
     for (cause, text) in causes(planned) {
         // What fails only because of a guess is a risk like any other.
         let is_guess = cause.is_fatal() && !planned.is_certain;
+        // The text of `NotSurvived` says what `--down` or `--drain` does, and so answers that question.
         let phrase = Phrase { text, has_answer: cause == Cause::NotSurvived };
         clauses.push((if is_guess { UNCERTAIN } else { cause }, phrase));
     }
@@ -166,14 +167,16 @@ pub(in crate::output::plan) fn simulated_causes(planned: &SwarmPlan) -> Vec<(Cau
     clauses
 }
 
-/// Returns the start of the headline: the first of the `causes`, or what works despite it. They must have the fatal ones first.
+/// Returns the start of a plan's headline, which quotes its worst problem or says what works. `causes` has the kind and
+/// the wording of each problem, the fatal ones first.
 fn headline(planned: &SwarmPlan, causes: &[(Cause, Phrase)]) -> Phrase {
     let fatal_count = causes.iter().filter(|(cause, _)| cause.is_fatal()).count();
     match causes.first() {
         None => headline_without_cause(planned),
         Some(_) if fatal_count > 1 => headline_of_several(causes, fatal_count),
         Some((cause, phrase)) if cause.is_fatal() => phrase.clone(),
-        // The result is uncertain, so don't claim that anything works.
+        // The result is uncertain, so don't claim that anything works. If the inventory has keys that were not
+        // understood, name it as a source of that doubt.
         Some((cause, phrase)) if *cause == UNCERTAIN => match planned.half_read_inventory {
             Some(path) => Phrase {
                 text: format!("{}, unless the unknown parts of {path} change that", phrase.text),
@@ -317,13 +320,15 @@ fn recovery_by_chance(plan: &Plan, failure: &Failure) -> String {
     format!("whether all tasks will recover if {} depends on chance", lost(plan, &failure.lost))
 }
 
-/// Describes a failure that the services survive, at least where the plan has put them.
+/// Answers `--down` or `--drain` for a failure that the services survive, at least where the plan has put them.
 fn recovery(planned: &SwarmPlan, failure: &Failure) -> String {
     let plan = planned.plan;
     let event = lost(plan, &failure.lost);
+    // The plan has these services elsewhere, but they might be on the lost nodes, and would then not recover.
     let at_risk: Vec<_> =
         planned.failures.possible_losses(plan).into_iter().map(|it| plan.shown_name(it)).collect();
     let effect = planned.failures.effect(plan, failure);
+    // If a service stops that the selected stacks do not need, only speak for those stacks.
     let scope = if effect.stops_unrelated {
         format!(" of {}", StackList::of(planned.labels).for_verdict())
     } else {
@@ -338,6 +343,7 @@ fn recovery(planned: &SwarmPlan, failure: &Failure) -> String {
     } else if failure.hits.is_empty() && effect.possible.is_empty() {
         format!("no task{scope} will be affected if {event}")
     } else if failure.hits.iter().any(|it| it.after < it.before) {
+        // In a failure that is survived, only a global service can end up with fewer tasks.
         format!("all tasks{scope} will recover if {event}, except those of global services")
     } else {
         format!("all tasks{scope} will recover if {event}")

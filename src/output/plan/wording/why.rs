@@ -126,10 +126,12 @@ fn describe_spread(spread: &Spread) -> String {
     format!("spread over `{}`: {}{why}", spread.label, values.join(", "))
 }
 
-/// Returns a remark in parentheses if nodes that cannot run the service make its spread uneven.
+/// Returns a remark in parentheses if nodes that cannot run the service make its spread uneven. `spread.idle` has the
+/// values of the label that only such nodes have.
 fn why_uneven(spread: &Spread) -> Option<String> {
     let least = *spread.values.values().min()?;
     let most = *spread.values.values().max()?;
+    // A difference of one task is normal, as when three tasks are spread over two zones.
     if spread.idle.is_empty() || most <= least + 1 {
         return None;
     }

@@ -57,6 +57,7 @@ impl WatchDetails {
     fn outage_behind(&self, progress: &Progress) -> Option<String> {
         let name = &progress.service;
         if let Some(callee) = self.callee_to_blame(progress) {
+            // After a rollback, there is nothing left to undo, so the advice is only about the next deploy.
             return Some(if progress.state == State::RolledBack {
                 format!(
                     "{name} depends on {callee}, which is down. Get {callee} running before you deploy again."
@@ -69,6 +70,7 @@ impl WatchDetails {
             });
         }
 
+        // No such service is down at the moment, but a database may have been when the task failed.
         let service = self.state.running.services.get(name)?;
         let database = service.versions().last_failure()?.missed_database()?;
         Some(format!(

@@ -37,7 +37,7 @@ pub(in crate::change) fn set_ages(
     let DeployAnalysis { diff: Some(diff), report, .. } = outcome else { return };
     let findings = &mut report.findings;
     // With a Git revision, `impact` has the findings of `check` for the whole repository. Only that knows whether
-    // another stack needs an ignore comment, so its `unused-ignore` findings are adopted below in place of these.
+    // another stack needs an ignore comment, so its new `unused-ignore` findings are adopted below in place of these.
     if old.impact().is_some() {
         findings.retain(|it| it.rule != swarm_plan_lint::rules::id::UNUSED_IGNORE);
     }

@@ -66,6 +66,7 @@ impl<'a> ExportedConfigs<'a> {
         let mut files = BTreeMap::new();
         for (service, running) in state.services.iter_mut() {
             for config in &mut running.spec.task_template.container_spec.configs {
+                // A config that the runtime reads, such as a credential spec, has no path in the container.
                 let Some(file) = &config.file else { continue };
                 let target = (service.clone(), file.name.clone());
                 if self.contents.contains_key(&target) {

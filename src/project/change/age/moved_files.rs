@@ -11,11 +11,12 @@ use crate::change::base::{ChangeBase, Predecessor};
 use crate::deploy::report::{RepositoryReport, StacksToCheck};
 
 impl ChangeBase {
-    /// Keeps a warning about a relative path, such as `./conf:/etc/app`, from counting as new if its file has only
-    /// moved.
+    /// Decides whether a warning about a relative path, such as `./conf:/etc/app`, counts as new after its file has
+    /// moved. It does not, unless the deploy runs outside the swarm, where a move does not reach the copies on the
+    /// nodes.
     ///
-    /// Findings of two versions are matched by their *identities*. Each `earlier` finding about a moved file therefore
-    /// gets those of its counterpart in `today`'s `report`.
+    /// Findings of two versions are matched by their *identities*. To make them match, an `earlier` finding gets those
+    /// of its counterpart in `today`'s `report`.
     pub(super) fn follow_moved_files(
         &self,
         earlier: &mut RepositoryReport,
@@ -30,13 +31,13 @@ impl ChangeBase {
             for new in about_paths {
                 let old_stack = earlier.stacks.iter_mut().find(|it| it.index == index);
                 let mut old_findings = old_stack.into_iter().flat_map(|it| &mut it.findings);
-                if matches!(
+                let is_deployed_from_outside = matches!(
                     new.cause(),
                     Some(FindingCause::RelativePath { is_off_nodes: true, .. })
-                ) {
-                    // The deploy runs outside the swarm, so the nodes keep their copies at the old path, and the
-                    // warning is new. If the stack file has moved too, the path is written as before and would still
-                    // match, so clear the identities of an old finding whose path is gone.
+                );
+                if is_deployed_from_outside {
+                    // If the stack file has moved too, the path is written as before and would still match. Prevent
+                    // that by clearing the identities of an old finding whose path is gone.
                     let is_outdated = |old: &&mut Finding| {
                         let path = old.resolved_path();
                         has_same_subject(old, new)
