@@ -55,7 +55,8 @@ impl NavigationCursor {
             let mentions = stacks.own_hosts();
             let host = self.hosts(&mentions).next()?;
             let name = host.services.first()?.service.clone();
-            // The host may only be an alias, or be shared by services for which it means different things.
+            // Offer no rename if the host is an alias and not the service's name, or if its text is shared, as through
+            // an anchor, with a service for which it means something else.
             let range = stacks.certain_name(host, &name, &mentions)?;
             Some(Symbol {
                 kind: SymbolCategory::Service,

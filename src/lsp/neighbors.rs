@@ -48,13 +48,12 @@ impl RelatedStacks {
     /// Whether the editor should show an `error` of this stack as mere information, because `check` lists the same
     /// conflict under another stack.
     ///
-    /// If two stacks conflict, as over a published port, both have the error, and the editor normally marks both. But
-    /// if another rule also reports that the tasks of either side cannot run, one mistake would have three errors. In
-    /// that case only the side with the lowest `Rank` keeps its error, which is the side that a report lists. `Rank`
-    /// prefers a finding whose origin is not `OtherSide`, and then the earlier stack.
+    /// If two stacks conflict, as over a published port, the editor normally marks both. But if another rule also
+    /// reports that the tasks of either side cannot run, one mistake would have three errors. Then only the side that
+    /// `check` lists keeps its error, which is the one with the lowest `Rank`.
     ///
-    /// The editor checks one stack at a time, so it has to check the other side here. `checked` keeps the findings of
-    /// each stack by its index, so that none is checked twice.
+    /// The editor checks one stack at a time, so it has to check the other side here. `checked` caches those findings
+    /// by the index of their stack.
     fn is_listed_elsewhere(
         &self,
         error: &Finding,
@@ -62,6 +61,7 @@ impl RelatedStacks {
         workspace: &Workspace,
         checked: &mut BTreeMap<usize, Vec<Finding>>,
     ) -> bool {
+        // Only a conflict over something that several `stacks` share has another side.
         let Some(FindingSubject::Shared { stacks, .. }) = error.conflict() else { return false };
         let rank = Rank::of(error, stack.index);
 
@@ -78,6 +78,7 @@ impl RelatedStacks {
                 let inputs = deploy.clone().read_from(workspace).unwrap_or_default();
                 inputs.findings(&mut inputs.sources.clone()).report.findings
             });
+            // Find the same conflict in that stack. It only counts if one side has the third error, about its tasks.
             let mut counterparts = other_findings
                 .iter()
                 .filter(|other| is_same_conflict(other, error))
@@ -85,6 +86,7 @@ impl RelatedStacks {
                     stops_tasks(error, stack.findings.iter())
                         || stops_tasks(other, other_findings.iter())
                 });
+            // `keys` includes this stack, which cannot be the other side.
             if index != stack.index && counterparts.any(|other| Rank::of(other, index) < rank) {
                 return true;
             }

@@ -234,7 +234,8 @@ pub(super) fn selections(
     offsets.map(|offset| selection(&document, &tree.document.root, offset)).collect()
 }
 
-/// Returns the innermost range around an offset, with each wider one as a parent.
+/// Returns the steps of the editor's "expand selection" at `offset`: the innermost YAML element, with each wider one as
+/// its parent, up to the whole document.
 fn selection(document: &OpenDocument, root: &Node, offset: usize) -> SelectionRange {
     let text = &document.text;
     let mut spans = vec![Span::new(root.span().source, 0, text.len())];
@@ -251,6 +252,7 @@ fn selection(document: &OpenDocument, root: &Node, offset: usize) -> SelectionRa
     let mut last: Option<Range> = None;
     for span in spans {
         let range = document.lines.range(text, span.range());
+        // Skip a step that would not widen the selection.
         if last != Some(range) {
             found = Some(SelectionRange { range, parent: found.take().map(Box::new) });
             last = Some(range);

@@ -69,7 +69,7 @@ impl Server {
             // The client has no diagnostics for this version yet, so check its stacks first. The panic hook prints any
             // error.
             let _ = self.catch_panic(|server| {
-                pull::check_users(server, path);
+                pull::check_stacks_using(server, path);
                 Ok(Value::Null)
             });
             self.diagnostics(path)
@@ -83,8 +83,8 @@ impl Server {
         if self.is_stack(path) {
             self.pass_to_checks(path);
             self.projects.invalidate_after_edit(path);
-            // These earlier checks supply the diagnostics that a half-typed line hides. Only the stacks of this file
-            // are being typed in.
+            // `last_intact` has earlier checks, to restore the diagnostics that a half-typed line hides. Only the
+            // stacks of the edited file need that.
             self.last_intact.retain(|key, _| key.files.iter().any(|it| it == path));
             self.mark_stale_after_edit(path);
         }

@@ -82,7 +82,7 @@ impl DeployPreview {
                 .unwrap_or_else(|| Self::of_task_counts(snapshot))
         };
 
-        // Add an entry even if there is no summary, because a service without one would get the lens "new service".
+        // Give every service an entry, even an empty one. A service without an entry would get the lens "new service".
         for service in &snapshot.analysis.stack.services {
             preview.summaries.entry(service.name.value.clone()).or_default();
         }
@@ -193,8 +193,8 @@ fn compare_with(
     });
 
     let mut preview = preview.ok()?;
-    // `is_refused` means that the deploy stops before it reaches the services. If the files themselves have an error
-    // (`verdict`), a diagnostic reports it, so no service gets a lens. With another cause, the lenses stay.
+    // If the deploy stops early because of an error in the files, which `verdict` returns, a diagnostic already says
+    // so. The lenses are only needed if it stops for another reason.
     if preview.is_refused && verdict(&snapshot.analysis.stack.problems).is_some() {
         preview.summaries.clear();
     }

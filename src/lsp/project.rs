@@ -334,13 +334,15 @@ impl ProjectCache {
         if looks_like_stack { DocumentRole::Draft } else { DocumentRole::Nothing }
     }
 
-    /// Returns the jobs to check while `document` is open.
+    /// Returns the checks that an open `document` needs for its diagnostics. Each job is one stack, or an inventory of
+    /// nodes by itself.
     pub(super) fn jobs(&self, document: &OpenDocument, files: &EditorFiles) -> Vec<CheckJob> {
         let path = &document.path;
         match self.role(document, files) {
             DocumentRole::Stack => self.stacks_of(path, files),
             DocumentRole::Inventory => {
-                // Check the inventory by itself, and with each stack that uses it.
+                // Check the inventory by itself, and with each stack that uses it. By itself, it gets the settings,
+                // rule levels and baseline that a stack file at its path would get.
                 let RunOptions { levels, settings, baseline, .. } =
                     self.alone(path, files).deploy.options;
                 let job = CheckJob::of(StackDeploy {
@@ -356,6 +358,7 @@ impl ProjectCache {
                 let all = self.all(path, files).into_iter();
                 all.filter(|it| it.settings.as_ref() == Some(path)).collect()
             }
+            // A draft looks like a stack file, but belongs to no stack, so `check` would skip it too.
             DocumentRole::Draft | DocumentRole::Nothing => Vec::new(),
         }
     }
@@ -473,7 +476,8 @@ pub(super) fn missing(
         help: Some("use a path relative to the directory of this file".to_owned()),
     });
 
-    // A pattern such as `stacks/*.yml` is among the files of a stack only if it has matched nothing.
+    // `missing_files` needs this to report a pattern such as `stacks/*.yml` that matches nothing. Discovery leaves such
+    // a pattern among the files of its stack, and replaces any other with its matches.
     let is_in_stack = |path: &Path| project.stacks_with(path).next().is_some();
     let entries = settings.settings.stacks.iter();
     of_inventory

@@ -68,7 +68,8 @@ impl Server {
         self.retain_stacks(|it| !unused.contains(it));
     }
 
-    /// Gives the worker the jobs that are due, unless it already has them.
+    /// Has the background thread check the `jobs` whose results an open document needs, but that are missing or out of
+    /// date. Skips those that it is already checking.
     fn start_due_checks(&mut self, jobs: BTreeMap<CheckJobKey, CheckJob>, files: EditorFiles) {
         let is_due = |it: &CheckJob| {
             self.documents.keys().any(|path| self.is_due_for(&it.key, path))
@@ -117,7 +118,8 @@ impl Server {
             let Some(settings) = self.projects.settings(document, files) else { continue };
             all.entry(settings.path.clone()).or_insert_with(|| {
                 let project = self.projects.project_at(&self.projects.folder_of(document), files);
-                // The stacks may still use an earlier text, which lacks the mistakes.
+                // While an edit breaks the settings, the stacks keep using the last valid text. Report the mistakes of
+                // the text that the editor shows.
                 let current = files.with_current_text(&settings.path);
                 let current =
                     current.and_then(|it| SettingsFile::read(settings.path.clone(), &it).ok());

@@ -16,7 +16,7 @@ use crate::lsp::server::Server;
 /// Handles `textDocument/diagnostic`.
 pub(super) fn document(server: &mut Server, params: &DocumentDiagnosticParams) -> Value {
     let path = path_of(&params.text_document.uri);
-    check_users(server, &path);
+    check_stacks_using(server, &path);
     // Schedule a check, which makes the client refresh its hints if a dependency has changed.
     server.deadline.get_or_insert_with(Instant::now);
 
@@ -27,8 +27,9 @@ pub(super) fn document(server: &mut Server, params: &DocumentDiagnosticParams) -
     answer
 }
 
-/// Checks the stacks that use a file, or that did at their last check, and the settings.
-pub(super) fn check_users(server: &mut Server, path: &Path) {
+/// Brings the diagnostics of the file at `path` up to date, by checking the stacks that use it, and the settings.
+pub(super) fn check_stacks_using(server: &mut Server, path: &Path) {
+    // While the user types, only the stack file that is being edited is checked. Other files keep their diagnostics.
     if !server.client.wants("diagnostics") || server.waits_for_pause(path) {
         return;
     }
@@ -39,6 +40,7 @@ pub(super) fn check_users(server: &mut Server, path: &Path) {
         Some(document) => projects.jobs(document, &files),
         None => projects.stacks_with(path, &files),
     };
+    // A file such as an env file has no jobs of its own. Find the stacks that read it at their last check.
     if jobs.is_empty() {
         let users = server.snapshots.values().filter(|it| it.source(path).is_some());
         jobs.extend(
@@ -48,7 +50,8 @@ pub(super) fn check_users(server: &mut Server, path: &Path) {
         );
     }
 
-    // The client can also ask about a stack file that is not open.
+    // Skip the stacks whose last check is good enough for this file. `is_due_for` ignores edits to neighboring stacks
+    // if the file is closed, but a request about a stack's own file must take them into account.
     jobs.retain(|it| {
         server.is_due_for(&it.key, path) || it.key.files.iter().any(|file| file == path)
     });

@@ -107,10 +107,9 @@ impl Server {
             self.worker.compare(&snapshot, &self.projects, &self.environment);
         }
 
-        // `last_intact` keeps the last check in which typing hid nothing, for `restore_hidden_diagnostics`. So this
-        // check replaces it, unless the stack has unsaved edits that hide findings in one of two ways. `hides_part`
-        // means that the YAML is broken or services have vanished. `hides_change` means that a half-typed entry makes
-        // Docker refuse the stack, so that it cannot be compared with the last commit.
+        // Also keep it as the source of the diagnostics to restore while the user types, unless unsaved edits already
+        // hide some in it. They do if the YAML is broken or services have vanished (`hides_part`), or if Docker refuses
+        // a half-typed entry, which prevents the comparison with the last commit (`hides_change`).
         let key = snapshot.job.key.clone();
         let is_obscured = self.has_unsaved_edits(&snapshot)
             && self
@@ -204,13 +203,19 @@ impl Server {
             return Vec::new();
         }
 
+        // A *burst* is a series of edits to this document without a pause. If the file `waits`, it is not checked until
+        // the user pauses.
         let waits = self.waits_for_pause(path);
         let mut shown = match document.and_then(|it| Some((it, it.burst.as_ref()?))) {
+            // The user is typing in this file, which is not a stack file. Keep the diagnostics whose text is unedited.
             Some((document, burst)) if !burst.has_ended && waits => burst.unedited(document),
+            // The user is typing in a stack file, which is checked after each key, so that fixed problems disappear.
             Some((document, burst)) if !burst.has_ended => {
                 burst.unfixed(document, self.checked_diagnostics(path))
             }
+            // The user is typing in another file.
             _ if waits => self.sent_diagnostics(path).cloned().unwrap_or_default(),
+            // The user has paused without saving, perhaps in the middle of a word.
             Some((document, burst)) if document.is_edited => unfinished::hold_back(
                 self.checked_diagnostics(path),
                 document,
@@ -251,24 +256,32 @@ impl Server {
         found
     }
 
-    /// Returns the hint that a file with services is not checked: if it has a `deploy` key, or is new or edited and not
-    /// named for Compose.
+    /// Returns the hint that a *draft* is not checked, with the command that adds it as a stack. A draft is a file that
+    /// looks like a stack file, but belongs to none of the stacks of the project.
     fn draft_hint(&self, document: &OpenDocument) -> Option<Diagnostic> {
         const KEY: &str = "services:";
         let OpenDocument { path, text, lines, .. } = document;
+        // The hint goes on the top-level `services:`, which may follow a byte order mark.
         let starts_line = |at: usize| at == 0 || text[..at].ends_with(['\n', '\u{feff}']);
         let (start, _) = text.match_indices(KEY).find(|(at, _)| starts_line(*at))?;
 
         let name = path.file_name()?.to_string_lossy();
-        let is_compose = name.contains("compose");
-        let is_needed = self.role(path) == DocumentRole::Draft
-            && (discover::reason_to_pass(text, Kind::Compose).is_none()
-                || (!is_compose && (document.is_edited || !self.files().is_tracked(path))));
-        if !is_needed || has_other_services(text) {
+        if self.role(path) != DocumentRole::Draft {
             return None;
         }
 
-        // An override cannot be deployed alone, so the command names its base too.
+        // Many such files are only for Docker Compose. Give the hint if a service has a `deploy` key, or if the user is
+        // working on a file that is not named for Compose.
+        let has_deploy_key = discover::reason_to_pass(text, Kind::Compose).is_none();
+        let is_being_written = || document.is_edited || !self.files().is_tracked(path);
+        let may_be_for_swarm = has_deploy_key || (!name.contains("compose") && is_being_written());
+        // Files such as `.gitlab-ci.yml` have `services` of another kind.
+        if !may_be_for_swarm || has_other_services(text) {
+            return None;
+        }
+
+        // An override cannot be deployed alone, so the command names its base too. Its paths start at the file's
+        // directory. The base is in that directory or in the one above, or else is the placeholder `UNKNOWN_BASE`.
         let directory = path.parent()?;
         let from_directory = |file: String| match Path::new(&file).strip_prefix(directory) {
             Ok(name) => name.to_string_lossy().into_owned(),
@@ -312,9 +325,8 @@ impl Server {
         intact.retain(|stack| text(stack, path) == Some(old));
         let changed = ChangedLines::between(old, new);
 
-        // Decide which earlier diagnostics to restore. If a part of the stack can no longer be read (`is_partial`), it
-        // is all of them. Otherwise, Docker merely refuses the stack, and the ordinary rules still run. Then only the
-        // findings about the change since the last commit (`consequences`) are missing, and they are picked by rule.
+        // If a part of the stack can no longer be read, any diagnostic can be hidden. Otherwise, the ordinary rules
+        // still run, and only those about the change since the last commit (`consequences`) need restoring.
         let is_partial = stacks
             .iter()
             .any(|now| self.last_intact.get(&now.job.key).is_some_and(|it| hides_part(it, now)));

@@ -124,6 +124,7 @@ impl Server {
         self.deadline = Some(Instant::now());
     }
 
+    /// Handles `textDocument/didChange`: updates the text of a document, and schedules the checks that this needs.
     fn change(&mut self, params: &DidChangeTextDocumentParams) {
         let it = &params.text_document;
         let path = path_of(&it.text_document_identifier.uri);
@@ -135,17 +136,21 @@ impl Server {
         // An editor also reports it as an edit if it reloads a file that another program has changed.
         document.is_edited = !document.is_on_disk();
 
-        // Deleting what was just typed is no reload, and checks have never seen the difference.
+        // The text also matches the disk again if the user deletes what they have just typed. If the checks have never
+        // seen the difference, treat that as more typing, because a reload would discard all cached results.
         let undoes_typing = document.is_being_typed()
             && document.text != before
             && document.text == document.checked_text;
-        if !document.is_edited && !undoes_typing {
+        let is_reloaded = !document.is_edited && !undoes_typing;
+        if is_reloaded {
             self.documents.insert(path.clone(), document);
             self.now_matches_disk(&path);
         } else if document.text == before {
+            // Only the version is new. The results still hold, but have to be published for it.
             self.documents.insert(path, document);
             self.deadline.get_or_insert_with(Instant::now);
         } else {
+            // The user is typing. The burst tracks where the edits move the diagnostics from before the typing.
             document.burst = self.next_burst(&path);
             if let Some(burst) = &mut document.burst {
                 burst.follow(&before, &document.text);

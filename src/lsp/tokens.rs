@@ -130,13 +130,14 @@ fn encode(document: &OpenDocument, tokens: &[Token], encoding: ColumnEncoding) -
     data
 }
 
-/// Returns the tokens of a file in source order, without empty, overlapping or multi-line tokens.
+/// Returns the semantic tokens of a file, with which the editor colors it, in source order.
 fn tokens(tree: &ParsedStackFile) -> Vec<Token> {
     let mut collector = TokenCollector { text: &tree.text, found: Vec::new() };
     collector.node(&tree.document.root, &mut Vec::new());
     let mut found = collector.found;
     found.sort_by_key(|(range, _)| (range.start, range.end));
 
+    // Drop empty tokens, and those that overlap an earlier one or span several lines, which not all clients support.
     let mut end = 0;
     found.retain(|(it, _)| {
         let text = tree.text.get(it.clone()).unwrap_or_default();

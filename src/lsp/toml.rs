@@ -71,7 +71,7 @@ pub(super) fn place(text: &str, offset: usize) -> Option<CursorContext> {
         typed: word..offset,
         // Outside quotes, a dot separates two keys, so it ends the word.
         end: word_end(text, offset, quote.is_none()),
-        // Column 0 marks a header; any other context gets column 1.
+        // This is not the real column. Completion takes 0 to mean that the cursor is in a header such as `[rules]`.
         column: usize::from(header.is_none()),
         flow,
         quoted: quote.is_some(),

@@ -94,13 +94,14 @@ impl<'t> TraefikSetting<'t> {
             return None;
         }
 
+        // Find the name under the cursor, such as `auth@file`.
         let is_name_character = |it: char| it.is_alphanumeric() || "-_@".contains(it);
         let word_start = before.trim_end_matches(is_name_character).len();
         let word_end = text.len() - after.trim_start_matches(is_name_character).len();
 
-        // `typed` is the text from the key to the cursor, if the cursor is in the value. In a list such as
-        // `[traefik.enable=true, other.label]`, it can be in a later item instead, which shows by a dot. Only a rule,
-        // as in ``Host(`example.org`)``, is expected to have dots itself.
+        // `typed` is the text from the end of the key to the cursor, or `None` if the cursor is not in the value. A dot
+        // in it suggests that the cursor is in a later item, as in `[traefik.enable=true, other.label]`. Only a rule
+        // such as ``Host(`example.org`)`` is expected to have dots itself.
         let range = start..start + path.len();
         let may_have_dots = key.meaning == Some(TraefikValueKind::Rule);
         let typed = text.get(range.end..offset).filter(|it| !it.is_empty());
@@ -109,6 +110,7 @@ impl<'t> TraefikSetting<'t> {
         Some(Self {
             path,
             key,
+            // In `services.proxy.command`, the second key is the service that gets the option.
             option_of: if is_option { yaml_path.get(1).cloned() } else { None },
             typed,
             range,

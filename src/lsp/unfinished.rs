@@ -20,7 +20,8 @@ use crate::lsp::{anchors, diagnostics, schema, toml};
 /// What an editor inserts behind the cursor.
 const CLOSERS: [char; 4] = ['"', '\'', ']', '}'];
 
-/// Removes the new errors and warnings that would go away if the user finished the word at which a `burst` has ended.
+/// Removes the errors and warnings that would go away if the user finished the word at the cursor, such as `imag` for
+/// `image`. `burst` describes the edits before the user paused, and where they left the cursor.
 pub(super) fn hold_back(
     mut found: Vec<Diagnostic>,
     document: &OpenDocument,
@@ -33,13 +34,16 @@ pub(super) fn hold_back(
     };
     let lines: Vec<&str> = text[..word.place.typed.end].split('\n').collect();
     let earlier = burst.unedited(document);
+    // `causes` only knows YAML, so in the TOML settings the position alone decides. A diagnostic that was shown before
+    // the typing stays.
     let is_held_back = |diagnostic: &Diagnostic| {
         is_near_last_line(diagnostic, &lines)
             && (role == DocumentRole::Settings || word.causes(diagnostic, document))
             && !earlier.iter().any(|it| is_same_finding(it, diagnostic))
     };
 
-    // A syntax error in the settings hides all their other mistakes.
+    // A syntax error in the settings hides all their other mistakes. If it is held back, show the earlier ones, or the
+    // file would look correct.
     let hides_others = role == DocumentRole::Settings && ::toml::de::DeTable::parse(text).is_err();
     if hides_others && found.iter().all(is_held_back) {
         return earlier;
@@ -91,7 +95,7 @@ impl<'a> WordAtCursor<'a> {
             next.is_empty() || next.starts_with('#') || (place.flow && next.starts_with(','));
         ends_here.then(|| Self {
             text: word,
-            // After `""` or `[]`, the word is empty too, but a value has been typed.
+            // After a quote or a closing bracket, something has been typed even if the word is empty.
             is_absent: word.is_empty() && !text[..offset].ends_with(CLOSERS),
             is_unclosed: (place.flow || place.quoted) && rest.is_empty(),
             place,
@@ -104,9 +108,11 @@ impl<'a> WordAtCursor<'a> {
         let Some(Code::String(rule)) = &diagnostic.code else { return false };
         let text = document.text.as_str();
         let marked = document.lines.bytes(text, diagnostic.range);
+        // A syntax error is its fault if a quote or bracket is still open, or if finishing the word removes the error.
         if rule == rules::id::YAML_SYNTAX {
             return self.is_unclosed || self.parses_when_finished(document);
         }
+        // The diagnostic marks the word itself, as "unknown key" does for `imag`.
         if self.touches(&marked, text) {
             return true;
         }

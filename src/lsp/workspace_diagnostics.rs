@@ -146,8 +146,10 @@ impl Server {
         Ok(())
     }
 
-    /// Gives a request the stacks of the open documents and the workspace folders. Returns how many are due.
+    /// Fills a `workspace/diagnostic` request with the stacks to report: those of the open documents and of the
+    /// workspace folders. Returns how many of them have no current result, and so need a check.
     fn collect_jobs(&mut self, request: &mut WorkspaceRequest) -> usize {
+        // Remember the state of the files, so that a later change makes the request start over.
         self.reported_round = Some(self.round);
         let files = self.files();
         let mut jobs = self.jobs(&files);
@@ -155,6 +157,7 @@ impl Server {
             jobs.entry(job.key.clone()).or_insert(job);
         }
 
+        // Free the results of the stacks that are gone.
         self.retain_stacks(|it| jobs.contains_key(it));
         if !self.client.wants("diagnostics") {
             jobs.clear();
@@ -211,6 +214,7 @@ impl Server {
             let mut item = report(self, &path, &self.diagnostics(&path), known);
             if request.partial.is_some() {
                 let id = item["resultId"].as_str().unwrap_or_default().to_owned();
+                // Record what is sent, because a file can come up again in a later partial result.
                 if request.result_ids.insert(path.clone(), id.clone()) == Some(id) {
                     return None;
                 }

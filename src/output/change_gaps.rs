@@ -75,13 +75,15 @@ impl ChangeGaps {
         self.skipped.retain(|path, _| !is_shown(path));
     }
 
-    /// Returns the sentences about the files, followed by those about other changes.
+    /// Returns the closing sentences of a report about the changes whose effect is not known: the files that were not
+    /// checked, how to get them checked, data that might be left behind, and other inputs.
     ///
     /// Files with the same reason share a sentence. Each list is shortened unless the report `shows_all`.
     pub(super) fn sentences(&self, shows_all: bool) -> Vec<String> {
         let most = if shows_all { usize::MAX } else { MAX_DOUBTS };
         let list =
             |paths: &[&str]| if shows_all { join_with_and(paths) } else { join_abbreviated(paths) };
+        // Findings name the `unchecked` files. The `skipped` ones were edited, but are not taken for stacks.
         let unchecked = by_reason(&self.files);
         let skipped = by_reason(&self.skipped);
 

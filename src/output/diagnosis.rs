@@ -359,7 +359,7 @@ fn write_logs(watched: &WatchDetails, page: &mut TerminalPage) -> io::Result<()>
             None => page.line(0, &format!("The log of {task} ends with:"))?,
         }
 
-        // With the bar, no line can be a command for a CI system.
+        // The prefix keeps a CI system from taking a line of the log for a command, such as `::error::` on GitHub.
         lines.iter().try_for_each(|it| page.command(2, format!("| {it}").trim_end()))?;
     }
     Ok(())

@@ -114,6 +114,7 @@ fn masked(server: &mut Server, path: &Path, text: String) -> String {
 /// Formats the documentation of a key as Markdown.
 pub(super) fn key_text(key: &KeyDoc) -> String {
     let mut text = format!("**{}**: {}", key.name, keys::kind(key.shape));
+    // `since` is the minor version of the file format, and 0 for a key that every 3.x has.
     if key.since > 0 {
         // Writing to a string cannot fail.
         let _ = write!(text, ", since version 3.{}", key.since);
@@ -122,6 +123,7 @@ pub(super) fn key_text(key: &KeyDoc) -> String {
     text.push_str(key.doc);
 
     let note = match key.usage {
+        // The documentation of a silently ignored key already says so.
         Usage::Used | Usage::Ignored => None,
         Usage::Unsupported => Some("Docker prints a warning and deploys the rest.".to_owned()),
         Usage::Deprecated(advice) => Some(format!("Docker prints a warning: {advice}")),
@@ -134,8 +136,10 @@ pub(super) fn key_text(key: &KeyDoc) -> String {
     text
 }
 
-/// Returns the documentation of the rule that a suppression comment names at `offset`.
+/// Returns the documentation of the rule whose ID is at `offset` in a comment such as
+/// `# swarm-plan: ignore[image-major-jump]`, and the span of that ID.
 fn rule(text: &str, offset: usize) -> Option<(String, Span)> {
+    // Find the word around the cursor. An ID consists of letters, digits and hyphens.
     let is_part = |c: char| c.is_ascii_alphanumeric() || c == '-';
     let before = text.get(..offset)?;
     let line = before.rfind('\n').map_or(0, |it| it + 1);
@@ -143,6 +147,7 @@ fn rule(text: &str, offset: usize) -> Option<(String, Span)> {
     let rest = text.get(offset..)?;
     let end = offset + rest.find(|c| !is_part(c)).unwrap_or(rest.len());
 
+    // Outside such a comment, the same word could be anything, such as the name of a service.
     let comment = text.get(line..start)?;
     if !comment.contains("swarm-plan:") {
         return None;

@@ -18,7 +18,8 @@ use crate::lsp::target::NodeAtOffset;
 /// The maximum number of names in a list.
 const MAX_NAMES: usize = 12;
 
-/// Explains the value at `target`. Returns nothing if it needs no explanation.
+/// Returns the hover text for the value at `target` in a stack file, if it is a placement constraint, a port, an image,
+/// a size or a duration. Returns nothing for any other value.
 pub(super) fn meaning(server: &mut Server, path: &Path, target: &NodeAtOffset) -> Vec<String> {
     let Some(text) = target.node.as_text().map(str::to_owned).or_else(|| number(target)) else {
         return Vec::new();
@@ -33,6 +34,7 @@ pub(super) fn meaning(server: &mut Server, path: &Path, target: &NodeAtOffset) -
     } else if is_at(target, "services.*.image") {
         image_text(&text)
     } else if target.path.last().is_some_and(|it| it == "memory" || it == "size") {
+        // Docker takes a size of 0 as not set, so "0 bytes" would be misleading.
         size::read(&text).ok().filter(|it| *it > 0).map(|it| format!("{it} bytes"))
     } else if is_duration(target) {
         duration::read(&text).ok().map(spelled)

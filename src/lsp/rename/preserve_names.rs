@@ -46,7 +46,7 @@ impl<'t> Use<'t> {
     }
 
     /// Whether a variable tells the service the path.
-    fn is_told(&self, path: &str) -> bool {
+    fn has_variable_with(&self, path: &str) -> bool {
         let environment = self.service.get("environment");
         let values = items(environment).chain(entries(environment).map(|it| &it.node));
         values.filter_map(Node::as_text).any(|it| it.ends_with(path))
@@ -129,7 +129,8 @@ impl Rename<'_> {
             return RealName::Unused;
         }
 
-        // A mention of the full name confirms the stack's name, which is otherwise a guess if no deploy spells it out.
+        // The stack's name is a guess if one of the deploys does not spell it out, unless a mention of the full name
+        // confirms it.
         let is_guess =
             !is_used && deploys.any(|it| it.source.name.is_none() || it.source.unknown.name);
         // One `name:` cannot suit several stacks with different names.
@@ -158,8 +159,9 @@ impl Rename<'_> {
         let trees = self.trees.clone();
         let path = format!("{SECRETS}{}", self.symbol.name);
         let uses = Use::all(&trees, section, &self.symbol.name);
+        // Only paths below `/run/secrets/` are renamed in variables, so the file of a config always stays where it is.
         let all_get_path_from_variable =
-            kind == SymbolCategory::Secret && uses.iter().all(|it| it.is_told(&path));
+            kind == SymbolCategory::Secret && uses.iter().all(|it| it.has_variable_with(&path));
 
         // The rename has already edited the name in values such as `/run/secrets/db`. Separate those edits from the
         // others, to see whether they cover every mention of the path.

@@ -103,11 +103,14 @@ impl Rename<'_> {
             // keep its name in the swarm to keep its data, so no value may differ for those two.
             let may_differ = match self.symbol.kind {
                 SymbolCategory::Anchor | SymbolCategory::Volume => false,
+                // A service's name can be a host almost anywhere, but its image and its mounts must stay the same.
                 SymbolCategory::Service => {
                     !has("/containerspec/image") && !has("/containerspec/mounts")
                 }
                 SymbolCategory::Network => has("networks"),
+                // A variable such as `PASSWORD_FILE=/run/secrets/db` is renamed with its secret.
                 SymbolCategory::Secret => has("/secrets") || value.contains(SECRETS),
+                // `credential_spec` can name a config too.
                 SymbolCategory::Config => has("/configs") || has("/credentialspec"),
             };
             let blank = |it: &str| it.replace(names[1], "\0").replace(names[0], "\0");

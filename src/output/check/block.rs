@@ -22,29 +22,26 @@ const REJECTED_IN_CI: &str =
 impl ListedFinding<'_> {
     /// Converts the finding to a printable block, and decides by the role of each note whether and where it appears.
     ///
-    /// Without `-v`, a report prints each of the block's `notes` only under the first finding of the rule that has it.
-    /// It repeats `pinned_notes`, except for the assumption that the previous version is deployed, which
-    /// `state_base_assumption_once` keeps only in the first block that has it. `name_inventories_once` does the same
-    /// for the note about the inventory.
-    ///
-    /// Docker's own error is quoted only with `-v`. A note that suggests an ignore comment becomes a hint with its
-    /// location, and only if the finding fails this command or CI, or with `-v`.
+    /// Without `-v`, a report prints each of a block's `notes` only under the first finding of the rule that has it.
+    /// The `pinned_notes` are not dropped in that way.
     pub(super) fn block(self, report: &CheckReport) -> FindingBlock {
         let finding = self.masked();
         let mut block = self.mention_at(finding.span);
         block.help = vec![finding.typed_help().clone()];
 
-        // Docker would reject the file, but the finding is no error, because the deploy might pass Docker something
-        // else. The usual notes say what Docker will do, so a more careful one replaces them.
+        // A *doubted rejection* is a problem for which Docker rejects the file as it is written, but that is no error,
+        // because the deploy might pass Docker something else.
         let is_doubted_rejection = self.is_doubted_rejection();
-        let has_one_note = is_doubted_rejection && is_changed_config_that_fails_ci(finding);
-        if is_doubted_rejection && !has_one_note {
+        // For a changed config, `REJECTED_IN_CI` replaces the notes on the rejection, its condition, and CI.
+        let combines_notes = is_doubted_rejection && is_changed_config_that_fails_ci(finding);
+        if is_doubted_rejection && !combines_notes {
             block.notes.push(DOUBTED_REJECTION.to_owned());
         }
 
         for Note { text, role } in finding.notes() {
             match role {
                 NoteRole::IgnoreComment => {
+                    // Suggest ignoring the finding only if it fails this command or CI, or with `-v`.
                     if self.needs_ignore_comment(report) {
                         let location = block.locations[0].clone();
                         block
@@ -52,11 +49,13 @@ impl ListedFinding<'_> {
                             .push(IgnoreHint { location, name: finding.name_in_comment() });
                     }
                 }
+                // These say what Docker will do, which would overstate a doubted rejection.
                 NoteRole::Background | NoteRole::Detail if is_doubted_rejection => {}
+                // Only `-v` shows Docker's own error, and facts that nobody acts on.
                 NoteRole::DockerError | NoteRole::Detail if !report.options.shows_all => {}
                 NoteRole::Background | NoteRole::Detail => block.notes.push(text.into_owned()),
                 NoteRole::Inventory => block.inventory = finding.inventory_note().cloned(),
-                NoteRole::RejectedIfDeployed if has_one_note => {
+                NoteRole::RejectedIfDeployed if combines_notes => {
                     block.pinned_notes.push(REJECTED_IN_CI.to_owned());
                 }
                 NoteRole::Essential
@@ -70,7 +69,7 @@ impl ListedFinding<'_> {
         // If `diff` counts this finding as an error, warn that CI will fail.
         block
             .pinned_notes
-            .extend(note_about_diff(finding).filter(|_| !has_one_note).map(str::to_owned));
+            .extend(note_about_diff(finding).filter(|_| !combines_notes).map(str::to_owned));
         block
     }
 

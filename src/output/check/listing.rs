@@ -69,13 +69,15 @@ impl<'a> Listing<'a> {
         Self::of_severities(report, |it| it >= report.options.least)
     }
 
-    /// Lists the findings whose severity `is_wanted`.
+    /// Builds the blocks of a report from the findings whose severity `is_wanted`. Findings with the same remedy share
+    /// a block.
     pub(super) fn of_severities(
         report: &'a CheckReport,
         is_wanted: impl Fn(Severity) -> bool,
     ) -> Self {
         let options = report.options;
         let wanted = report.ranked().into_iter().filter(|it| is_wanted(it.severity)).enumerate();
+        // With `-v` (`shows_all`), the index makes each key unique, so that no findings are grouped.
         let groups =
             group(wanted.map(|(index, it)| {
                 ((options.shows_all.then_some(index), group_key(it, report)), it)
@@ -87,11 +89,14 @@ impl<'a> Listing<'a> {
         let mut blocks = in_parallel(shown, |(first, rest): FindingGroup<'a>| {
             let (mut block, quoted) = block_of_passwords(first, &rest, report)
                 .unwrap_or_else(|| (block_of_group(first, &rest, report), first));
+            // A block that only counts some of its places names the option that lists them, by default `-v`. A report
+            // that suggests commands (`again`) names the more specific one.
             if options.again.is_some() {
                 block.option_for_all = "--show problems";
             }
             (block, quoted)
         });
+        // Avoid repeating a note in one block after another.
         if !options.shows_all {
             drop_notes_of_earlier_blocks(&mut blocks);
         }
@@ -146,10 +151,7 @@ impl<'a> Listing<'a> {
 /// Divides groups of similar findings into those that are printed, and those that are only counted, so that a large
 /// repository doesn't flood the terminal. Both lists keep their order.
 ///
-/// A report on all findings of the selected stacks, down to warnings, is an overview. It prints `MAX_BLOCKS` groups,
-/// and beyond that the first error of each topic. Any other report only limits the groups of each topic and severity.
-/// Neither leaves out an error while it prints a warning, and neither leaves out a reason for which Docker rejects a
-/// stack.
+/// The limits apply by *topic*, which is a rule or a kind of password.
 fn split_shown_from_counted<'a>(
     groups: Vec<FindingGroup<'a>>,
     report: &CheckReport,
@@ -160,7 +162,8 @@ fn split_shown_from_counted<'a>(
         return (groups, Vec::new());
     }
 
-    // Among the groups of one severity, each topic gets a block before any gets its second.
+    // Rank the groups: first those for which Docker rejects a stack, and then by severity. Within a severity, each
+    // topic gets a block before any gets its second.
     let mut counts: FxHashMap<_, usize> = FxHashMap::default();
     let mut priorities = Vec::new();
     for (index, (first, rest)) in groups.iter().enumerate() {
@@ -171,6 +174,7 @@ fn split_shown_from_counted<'a>(
     }
     priorities.sort_unstable();
 
+    // The default report on whole stacks is an overview. One about a change, or with `--show info`, can be longer.
     let is_overview = matches!(report.scope, CheckScope::All) && options.least >= Severity::Warning;
     let most_blocks = most_blocks(&groups);
     let has_warning = groups.iter().any(|(first, _)| first.severity == Severity::Warning);
@@ -179,10 +183,13 @@ fn split_shown_from_counted<'a>(
         let (Reverse((rejects, severity)), earlier_of_topic, index) = priority;
         let is_error = severity == Severity::Error;
         is_shown[index] = if rejects {
+            // Never leave out a reason for which Docker rejects a stack.
             true
         } else if is_overview {
+            // Limit the whole report, but show the first error of every topic.
             rank < most_blocks || (is_error && earlier_of_topic == 0)
         } else {
+            // Limit each topic, but don't leave out an error while a warning is printed.
             earlier_of_topic < MAX_BLOCKS_OF_TOPIC || (is_error && has_warning)
         };
     }
@@ -266,7 +273,8 @@ fn block_of_passwords<'a>(
     shared_block(findings.map(ListedPassword::of).collect::<Option<_>>()?, report)
 }
 
-/// Returns the block that shows the `first` finding, and names the other places of all.
+/// Builds one block for findings with the same remedy. It shows the `first` in full, and lists the places of the `rest`
+/// and of any repetitions under `also:`.
 fn block_of_group<'a>(
     first: ListedFinding<'a>,
     rest: &[ListedFinding<'a>],
@@ -275,7 +283,8 @@ fn block_of_group<'a>(
     let places = once(first).chain(rest.iter().copied()).flat_map(places_of);
     let others: Vec<_> = places.skip(1).collect();
 
-    // With `-v`, the others only repeat the finding, and can be too many to look up their keys.
+    // The YAML keys that lead to each place help to tell the places apart, but finding them reads the whole file. With
+    // `-v`, the other places only repeat one finding, and can be too many for that.
     let shows_all = report.options.shows_all;
     let needs_keys = !shows_all && !others.is_empty();
     let with_keys = |mut block: FindingBlock, finding: ListedFinding, span| {
@@ -286,17 +295,21 @@ fn block_of_group<'a>(
     };
 
     let mut block = with_keys(first.block(report), first, first.unmasked().span);
+    // One note names the inventories of nodes of all findings. Test the unmasked finding first, which avoids masking a
+    // whole stack for nothing.
     let inventories =
         once(&first).chain(rest).filter(|it| it.unmasked().inventory_note().is_some());
     let inventories = inventories.filter_map(|it| it.masked().inventory_note());
     block.inventory = InventoryNote::joined(inventories);
     let mentions = others.into_iter().map(|(it, span)| {
+        // Services that are left running need whole blocks, because their commands and ignore comments are merged.
         if RuleTopic::of(it.rule) == RuleTopic::OrphanedService {
             it.block(report)
         } else {
             with_keys(it.mention_at(span), it, span)
         }
     });
+    // `--show problems` lists every place, with its message if that differs.
     let lists_all = report.options.shows_each_remedy;
     let labels = if lists_all { OtherLabels::Messages } else { OtherLabels::Names };
     block.name_others(mentions, lists_all, labels);

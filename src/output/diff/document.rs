@@ -508,7 +508,8 @@ impl<'a> StepBuilder<'_, 'a> {
             committed.map(|it| it.text(self.reader).into()).or_else(|| for_display(&field.old));
         let new = for_display(&field.new);
 
-        // Content is always summarized, so a difference from the original does not mean that it is secret.
+        // A value is hidden if its displayed form differs from the original. The content of a secret or config is
+        // always summarized, so it only counts as hidden for a secret. A value from a commit has a flag of its own.
         let hidden = match field.unit {
             Unit::Content => change.object == Object::Secret,
             _ => committed.map_or(old != field.old, |it| it.is_hidden) || new != field.new,

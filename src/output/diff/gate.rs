@@ -109,15 +109,14 @@ impl GateReport {
         let CheckOptions { least, width, below, .. } = checked.options;
         let verdict = &checked.verdict;
         let stacks = checked.masked_stacks();
-        // `other_findings` is what gets listed: for each stack, the findings of severity `least` or higher that the
-        // changes don't show. Being listed does not make a finding count in the verdict.
+        // Collect the findings of `check` that the changes don't show, down to the severity `least`.
         let other_findings: Vec<_> =
             checked.stacks.iter().map(|it| self.other_findings(it, least)).collect();
         let stacks = stacks.iter().zip(&other_findings).map(|(stack, diagnostics)| {
             ReportedStack::of_findings(StackDiagnostics { diagnostics, ..*stack })
         });
-        // Wrap the other findings in a report of their own, to reuse the printers of `check`. `again: None` turns off
-        // the shortening of a long listing, which would refer to a command that shows the rest.
+        // Put them in a report of their own, to reuse the printers of `check`. With `again: None`, it lists them all,
+        // instead of suggesting a command that shows the rest.
         let other_findings_report = CheckReport::new(
             stacks.collect(),
             verdict.clone(),
@@ -131,9 +130,8 @@ impl GateReport {
         let has_base = self.change.is_some();
         let mut change = self.change.take().unwrap_or_default();
         change.notes.extend(self.notes(has_base));
-        // `self.others` is what counts in the verdict: of the findings that the changes don't show, those that reach
-        // `fail_on`, or are new and at least warnings. As `listed_elsewhere`, they are counted in the last line of the
-        // report of `diff`, which does not list them itself.
+        // Only some of the other findings count in the verdict, such as those that reach `fail_on`. They are in
+        // `self.others`. The report of `diff` counts them in its last line, but does not list them.
         change.listed_elsewhere = self.others;
 
         let mut report = DiffReport::new(&change, verdict, options);
@@ -154,7 +152,7 @@ impl GateReport {
             let out = printer.paragraph()?;
             writeln!(out, "{title}")?;
             CheckFormat::Short.print(&other_findings_report, out)?;
-            // Collapse the list in the comment, unless `self.others`, now `listed_elsewhere`, has a finding.
+            // Collapse the list in the comment if none of the other findings counts in the verdict.
             let is_folded = change.listed_elsewhere.is_empty();
             check::markdown::add_findings(
                 &other_findings_report,

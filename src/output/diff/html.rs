@@ -134,10 +134,11 @@ impl DiffReport<'_> {
         writeln!(page, "</main>")
     }
 
-    /// Writes each section, followed by the listings of its stacks. A stack without rows gets a heading for its listings.
+    /// Writes the changes of all stacks to the HTML page. A *section* has the rows of one stack, or of several with the
+    /// same rows. Below it come the *listings* of those stacks, such as advice and the objects that stay in the swarm.
     fn write_stacks(&self, page: &mut String) -> fmt::Result {
         let mut unwritten: Vec<_> = self.stacks.iter().collect();
-        // Stacks behind one proxy get the same advice about it.
+        // Stacks behind one proxy get the same advice about it, so don't repeat a listing that is only a sentence.
         let mut sentences = BTreeSet::new();
         let mut new_listings = |stack: &ComparedStack| {
             let mut listings = stack.details.below_rows.clone();
@@ -153,10 +154,12 @@ impl DiffReport<'_> {
                 .any(|stack| matches!(stack.state, StackState::Refused | StackState::Fails));
             section(it, fails, page)?;
             for stack in &stacks {
+                // If stacks share the section, say which one a listing is about.
                 let owner = (stacks.len() > 1).then_some(stack.label.as_str());
                 new_listings(stack).iter().try_for_each(|own| listing(own, owner, page))?;
             }
         }
+        // A stack without rows has no section, so its listings need a heading.
         for stack in unwritten {
             let listings = new_listings(stack);
             if !listings.is_empty() {

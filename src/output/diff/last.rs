@@ -97,10 +97,14 @@ pub(crate) struct JudgedCommit {
 }
 
 impl CommitVerdict {
-    /// Describes one commit of `diff --last`.
+    /// Builds the row of one commit for `diff --last`.
+    ///
+    /// It has three verdicts. `whole` covers all that the commit's deploy runs into, and `own` only the problems that
+    /// the commit introduces. The row shows `own`, made worse by an older problem that the commit has `triggered`.
     pub(crate) fn new(commit: String, subject: String, judged: JudgedCommit) -> Self {
         let JudgedCommit { row_status: status, inherited_failures, .. } = judged;
         let ((whole_status, text), (own_status, own_text)) = (judged.whole, judged.own);
+        // The summary is the commit's worst problem, or else the one that it triggers, or else its own verdict.
         let worst = judged.worst_own.as_ref().map(describe);
         let summary =
             worst.or_else(|| judged.triggered.as_ref().map(describe_triggered)).unwrap_or(own_text);

@@ -217,16 +217,19 @@ fn duration(plan: &Plan, change: &Change) -> Option<String> {
         .map(|it| format!("takes about {}", format_duration(it)))
 }
 
-/// Names the keys that restart tasks or might restart them, such as `image changed`.
+/// Says why a deploy restarts the tasks of a service or might do so, such as `image changed`. Returns `None` if no
+/// restart is expected, or if no field explains it.
 fn why(change: &Change) -> Option<String> {
+    // If the stack is removed before the deploy, all tasks stop, whatever has changed.
     if change.remarks.contains(&Remark::RemovedFirst) {
         return Some("the deploy removes it first".to_owned());
     }
-    let is_cause = |it: &&Field| it.outcome == change.outcome;
     if !matches!(change.outcome, Outcome::Restart | Outcome::Unknown) {
         return None;
     }
 
+    // Leave out the fields with a milder effect, such as `replicas` next to a new image.
+    let is_cause = |it: &&Field| it.outcome == change.outcome;
     let names: Vec<&str> =
         change.fields.iter().filter(is_cause).map(|it| it.name.as_str()).collect();
     if let [one] = names.as_slice() {

@@ -45,7 +45,8 @@ fn paragraphs(sentences: &[impl AsRef<str>]) -> String {
         .collect()
 }
 
-/// Adds as many lines of a section as fit, and returns whether all did.
+/// Adds the changes of one stack, or of several with the same rows, to a pull request comment as a `diff` code block.
+/// Returns whether all lines fit within the comment's size limit.
 fn add_section(section: &Section, comment: &mut MarkdownComment) -> bool {
     let heading = format!("**{}**", escape_markdown(&section.heading));
     let mut lines: Vec<_> = section.rows.iter().flat_map(row_lines).collect();
@@ -55,6 +56,7 @@ fn add_section(section: &Section, comment: &mut MarkdownComment) -> bool {
         return comment.add(&format!("\n{heading}\n"));
     }
 
+    // `add` refuses a text that is too long, so retry with half of the lines until it fits.
     let mut shown = lines.len();
     while shown > 0
         && !comment.add(&format!("\n{heading}\n\n{}", block_of("diff", &lines[..shown].join("\n"))))

@@ -81,7 +81,8 @@ impl AlikeStacks<'_> {
 
         let prefix = format!("{name}_");
         for edit in rows.iter_mut().flat_map(|it| &mut it.edits) {
-            // An added or removed value that is just a prefixed name, such as `north_inner`, is described in words.
+            // These rows are printed too. If an added or removed value is just a prefixed name, such as `north_inner`,
+            // use words instead of the placeholder. A changed line has an old and a new value.
             let is_one_value = edit.mark != Mark::Changed;
             edit.rewrite_value(|value| match value.strip_prefix(&prefix) {
                 Some(key) if is_one_value && key.chars().all(is_name_character) => {

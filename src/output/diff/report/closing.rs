@@ -13,7 +13,8 @@ use crate::review::needs;
 /// Returns the sentence about the external objects and variables that the deploys did not need before.
 pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
     let all: Gaps = stacks.iter().map(|it| &it.needs).collect();
-    // An external network must already exist if a stack that is not new has needed it before this change.
+    // Leave out an external network that an existing stack needed before this change, because it must be there already.
+    // `all_gaps` has all that a stack depends on, and `needs` only the new part.
     let is_in_use = |kind, gap: &Gap| {
         let has = |gaps: &Gaps| gaps.each().any(|(own, it)| own == kind && it.name == gap.name);
         kind == GapKind::ExternalNetworks
@@ -37,7 +38,7 @@ pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
 }
 
 /// Collects the *doubts* for the end of the report: the changes whose effect is not known. They come from the
-/// `problems`, and from the skipped files among the `gaps`, which are all that was not checked in the whole change.
+/// `problems`, and from the skipped files in `gaps`, which lists what was not checked.
 pub(super) fn doubts<'a>(
     problems: impl Iterator<Item = &'a ShownProblem>,
     stacks: &[ComparedStack],

@@ -22,13 +22,15 @@ pub(super) fn counts(edit: &ConfigEdit) -> String {
     }
 }
 
-/// Returns the changed lines, each after the name of its file and its number.
+/// Returns the changed lines of a config's content for the report, masked, and each after its file and line number.
+/// Lines that are not shown are counted at the end, with the reason.
 pub(super) fn lines(edit: &ConfigEdit, mask: &Mask) -> Vec<EditLine> {
     let file = mask.redact(&edit.file);
     let shown = edit.lines.iter().take(MOST_LINES).map(|line| {
         let side = if line.is_added { Mark::Added } else { Mark::Removed };
         let place = format!("{file}:{}", line.number);
         let mut shown = EditLine::new(side, &place, &shortened(&mask.redact(&line.text)));
+        // This kind makes the report add a sentence that explains the masks.
         if edit.has_masks {
             shown.kind = LineKind::MaskedConfigLine;
         }

@@ -77,8 +77,8 @@ impl<'a> EditWriter<'a> {
         };
         let is_rejected_edit = old.is_some() && change.outcome == Outcome::Fails;
 
-        // No field of the spec differs, so only the files can have something to show. A possible restart without a
-        // changed field, as of a job, is of an existing service, whose edits are compared below.
+        // If no field of the spec differs, only the files can have something to show. A service that may restart
+        // anyway, such as a job, has its edits compared below.
         if change.fields.is_empty()
             && !matches!(change.outcome, Outcome::Restart | Outcome::Unknown)
         {
@@ -91,21 +91,7 @@ impl<'a> EditWriter<'a> {
         }
 
         let mut edits = if old.is_some() { settings::edits("", old, new) } else { Vec::new() };
-        let mut fields: Vec<_> = change.fields.iter().zip(&shown.fields).collect();
-        // Values that Docker sets anyway are only worth showing if nothing else has changed.
-        if !fields.iter().all(|(_, it)| is_implied(it)) {
-            fields.retain(|(_, it)| !is_implied(it));
-        }
-        // Find the changed fields that no edit accounts for. If a setting is written the same on both sides and has a
-        // variable (`follows_variable`), an edit of a neighboring key doesn't count as its cause.
-        let mut unexplained_fields: Vec<_> = fields
-            .iter()
-            .filter(|(field, shown)| {
-                follows_variable(shown, old, new)
-                    || self.follows_network_declaration(shown, old, new)
-                    || !edits.iter().any(|it| explains(it, field, shown))
-            })
-            .collect();
+        let mut unexplained_fields = self.fields_without_edit(change, shown, &edits, old, new);
         // A spec omits a volume, secret, config or network that is not declared. The user has not removed it from the
         // service, so don't show it as an edit.
         if is_rejected_edit {
@@ -114,20 +100,7 @@ impl<'a> EditWriter<'a> {
 
         // First list the edits in the files.
         let mut lines = written::take_moved_labels(&mut edits);
-        for edit in &edits {
-            // An `env_file` has no field of its own in the spec, so its edits always count. An edit with a variable is
-            // shown even if no field differs, because the real deploy may use another value.
-            let has_effect =
-                edit.key == "env_file" || shown.fields.iter().any(|it| is_same_setting(edit, it));
-            if (has_effect && !is_overridden_restart(edit, old, new)) || uses_variable(edit) {
-                lines.extend(self.written_lines(edit));
-            } else if (edit.old.is_none() || edit.new.is_none()) && self.is_fully_read() {
-                // An added or removed key that changes no field, such as `build`, is marked as having no effect. That
-                // needs both files to parse, or the key may only seem to be added or removed. A modified value without
-                // an effect, such as another spelling, is left out.
-                lines.extend(with_remark(self.written_lines(edit), Some(NO_EFFECT.to_owned())));
-            }
-        }
+        lines.extend(self.lines_of_edits(&edits, shown, old, new));
 
         // The edit of `env_file` already stands for the variables in that file, so many of them are only counted.
         // `shows_locations` is set by `-v`, which lists them all.
@@ -157,6 +130,58 @@ impl<'a> EditWriter<'a> {
             let location = shown.place.as_ref().filter(|_| self.shows_locations);
             let edit = with_remark(resolved::lines(shown), source);
             lines.extend(with_remark(edit, location.map(|it| format!("{}:{}", it.file, it.line))));
+        }
+        lines
+    }
+
+    /// Returns the changed fields of a spec that none of the `edits` in the stack files accounts for, each with its
+    /// masked form from `shown`. `old` and `new` are the service as it is written in each version.
+    fn fields_without_edit<'c, 'j>(
+        self,
+        change: &'c Change,
+        shown: &'c JsonChange<'j>,
+        edits: &[SettingEdit],
+        old: Option<&Setting>,
+        new: Option<&Setting>,
+    ) -> Vec<(&'c diff::Field, &'c FieldChangeJson<'j>)> {
+        let mut fields: Vec<_> = change.fields.iter().zip(&shown.fields).collect();
+        // Values that Docker sets anyway are only worth showing if nothing else has changed.
+        if !fields.iter().all(|(_, it)| is_implied(it)) {
+            fields.retain(|(_, it)| !is_implied(it));
+        }
+        // If a variable or the declaration of a network has changed a field, an edit next to it is not the cause.
+        fields.retain(|(field, shown)| {
+            follows_variable(shown, old, new)
+                || self.follows_network_declaration(shown, old, new)
+                || !edits.iter().any(|it| explains(it, field, shown))
+        });
+        fields
+    }
+
+    /// Formats those `edits` of a service in the stack files that are worth showing. `shown` has the changed fields of
+    /// its spec, which tell whether an edit has an effect. `old` and `new` are the service as written in each version.
+    fn lines_of_edits(
+        self,
+        edits: &[SettingEdit],
+        shown: &JsonChange,
+        old: Option<&Setting>,
+        new: Option<&Setting>,
+    ) -> Vec<EditLine> {
+        let mut lines = Vec::new();
+        for edit in edits {
+            // An `env_file` has no field of its own in the spec, so its edits always count.
+            let has_effect =
+                edit.key == "env_file" || shown.fields.iter().any(|it| is_same_setting(edit, it));
+            // Docker prefers `deploy.restart_policy` to `restart`. An edit with a variable is shown even if no field
+            // differs, because the real deploy may use another value.
+            if (has_effect && !is_overridden_restart(edit, old, new)) || uses_variable(edit) {
+                lines.extend(self.written_lines(edit));
+            } else if (edit.old.is_none() || edit.new.is_none()) && self.is_fully_read() {
+                // An added or removed key that changes no field, such as `build`, is marked as having no effect. That
+                // needs both files to parse, or the key may only seem to be added or removed. A modified value without
+                // an effect, such as another spelling, is left out.
+                lines.extend(with_remark(self.written_lines(edit), Some(NO_EFFECT.to_owned())));
+            }
         }
         lines
     }
@@ -290,11 +315,13 @@ impl<'a> EditWriter<'a> {
         // Neither an edit of the service nor a variable explains the change, which leaves the declaration of the
         // volume, secret, config or network as the cause.
         if DECLARED.contains(&key) && variables.is_empty() {
-            // The source of a bind mount also changes if the stack file moves.
+            // Only blame a top-level section that the files have. The source of a bind mount also changes if the stack
+            // file moves.
             let is_declared = self.versions.new.as_ref()?.keys().any(|(section, _)| section == key);
             is_declared.then(|| format!("from the top-level `{key}`"))
         } else {
-            // Both values can be masked, so say in words that they differ.
+            // If `--was` gives the old value of the variable, it is known to have changed. Say so, because both values
+            // can be masked. For a key such as `volumes`, the declaration could be the cause instead.
             let is_given = !DECLARED.contains(&key)
                 && variables.iter().all(|it| self.earlier_values.contains_key(&it[..]));
             match Vec::from_iter(variables).as_slice() {
@@ -309,7 +336,8 @@ impl<'a> EditWriter<'a> {
 /// Returns the sentences about the changed fields whose effect would surprise the reader, each once. `shown` is the
 /// form of `change` for display, which has the text of each field's note.
 pub(super) fn notes(change: &Change, shown: &JsonChange) -> Vec<String> {
-    // The heading of the row already has these effects, as in "has changed, but Docker will ignore that".
+    // These notes would add little to the heading of the row, which states the effect, as in "has changed, but Docker
+    // will ignore that".
     let is_shown_by_row = |note: FieldNote| {
         matches!(
             note,

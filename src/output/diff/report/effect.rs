@@ -86,6 +86,8 @@ pub(crate) struct RowEffect {
 }
 
 impl EffectKind {
+    /// Returns the sign in front of a row with this effect. It shows what happens to the object, so a restart that
+    /// fails has the same sign as any other restart.
     pub(crate) fn symbol(self) -> StatusSymbol {
         match self {
             Self::Fails
@@ -107,6 +109,7 @@ impl EffectKind {
             | Self::Deployed
             | Self::Changed => StatusSymbol::Update,
             Self::Created | Self::New => StatusSymbol::Create,
+            // The deploy leaves the object alone, but the reader should know about its state.
             Self::Noted => StatusSymbol::Risk,
         }
     }
@@ -411,10 +414,12 @@ impl ReviewedComparison<'_> {
                 return effect.followed_by(risk);
             }
             RestartImpact::AlreadyDown => restart_with(", and {is} not running now"),
-            // Without a forecast, `pace` still says how many tasks restart together, as in "one task at a time".
+            // A service `is_cut_off` if a new finding says that its tasks will lack their clients or files. That adds
+            // "and might stop working", here and below.
             RestartImpact::Unknown if self.is_cut_off(change) => {
                 restart_with("").with_lasting_risk()
             }
+            // Without a forecast, `pace` still says how many tasks restart together, as in "one task at a time".
             RestartImpact::Unknown => restart_with(&pace(spec, change)),
             RestartImpact::Proceeds(forecast) => match &forecast.effect {
                 UpdateEffect::Reruns(_) => {
