@@ -23,9 +23,10 @@ impl StackDeploy {
         self
     }
 
-    /// Gives this deploy, the old side of a comparison, the options that follow from how the user has selected `new`,
-    /// as by naming its files. Both sides are then judged with the same knowledge.
+    /// Makes this deploy, the old side of a comparison, take over the options with which the user has selected `new`,
+    /// such as naming its files with `-c`. Otherwise, a finding could differ between the sides without an edit.
     pub(crate) fn selected_like(mut self, new: &Self) -> Self {
+        // With known inputs, a variable or a file that is absent here counts as missing instead of unknown.
         if new.options.has_known_inputs {
             self = self.with_known_inputs();
             self.options.strict |= new.options.strict;
@@ -34,16 +35,15 @@ impl StackDeploy {
         self.options.is_named = new.options.is_named;
         self.options.is_unrelated_to_repository = new.options.is_unrelated_to_repository;
 
-        // `unknown.deployment` can name a script that might deploy the stack in a way that we cannot follow, which
-        // lowers errors to warnings. If no command is known to deploy either version, the old side must not keep such a
-        // doubt alone, or an edit to that script would make old faults look new.
+        // A guessed stack can have a *suspected script*, which might deploy it in a way that we cannot follow. That
+        // doubt lowers errors to warnings, so a change to the script alone must not make old faults look new.
         let stays_guessed = self.source.evidence == DeployEvidence::Resembles
             && new.source.evidence == DeployEvidence::Resembles;
+        // The new side suspects no script, so the old side doesn't either.
         if stays_guessed && new.source.unknown.deployment.is_none() {
             self.own_source().unknown.deployment.take_if(|it| it.script().is_some());
         }
-        // If both sides suspect the same script, they get the same reason. Learning which file that script generates
-        // doesn't change the stack.
+        // Both sides suspect the same script, perhaps for different reasons, so the old side takes the new reason.
         let [old_script, new_script] = [&self, new]
             .map(|it| it.source.unknown.deployment.as_ref().and_then(UnknownDeployment::script));
         if stays_guessed && new_script.is_some() && old_script == new_script {

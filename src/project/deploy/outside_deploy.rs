@@ -99,12 +99,14 @@ impl ShellComparison<'_> {
         let unset = self.names_where(|name, _| !self.has_value(name));
         let mut mismatches = vec![(ShellMismatch::Lacking, self.lacking(command))];
 
-        // If the command needs an env file that this machine lacks, the unset variables might belong in it.
+        // If the command needs an env file that this machine lacks, the unset variables might belong in it. That is no
+        // sign if the file's values seem to have arrived anyway, through the shell or `--env-file`.
         if let Some(path) = self.missing_file(command).filter(|_| !self.may_have_loaded_file()) {
             mismatches.push((ShellMismatch::MissingFile(path), unset.clone()));
         }
-        // If the command is `diff --script` itself, these two signs can also occur in its real shell: a later line of
-        // the script can override a literal, and a source such as a secrets manager can leave a variable unset.
+        // The remaining signs are a value that differs from the script's, and an unset variable with a source that we
+        // cannot read, such as a secrets manager. They don't count if the command is `diff --script` itself, because
+        // they can occur in its real shell too: a later line can override a value, and a source can omit a variable.
         if !command.writes_script {
             mismatches.push((ShellMismatch::OtherValues, self.with_other_values(command)));
             if sequence.has_unknown_source(command.exported.others) {

@@ -137,7 +137,9 @@ impl ParseCache {
         parsed
     }
 
-    /// Returns the result of `parse` for the text of an inventory.
+    /// Returns the parsed form of the inventory file `name`, and calls `parse` only if its `text` is not cached.
+    ///
+    /// `source` is part of the cache key because the spans in the result refer to it.
     pub(super) fn nodes(
         &self,
         name: &str,
@@ -204,6 +206,8 @@ impl StackDeploy {
             (Some(own), Some(other)) => Arc::ptr_eq(own, other) || own.is_same_as(other),
             (own, other) => own.is_none() && other.is_none(),
         };
+        // `has_same_inputs` ignores `candidates`, the other files that may complete a guessed stack. Loading consults
+        // them, so it matters whether there are any.
         let has_same_source = || {
             self.has_same_inputs(other)
                 && self.source.unknown.candidates.is_some()
@@ -217,6 +221,7 @@ impl StackDeploy {
                 && self.options.has_unknown_variables == other.options.has_unknown_variables
                 && self.options.is_deployed_elsewhere == other.options.is_deployed_elsewhere
         };
+        // A running swarm is completed by the inventory file that it replaces, as with the zones of its nodes.
         let has_same_swarm = || {
             let is_live = self.swarm.live.is_some();
             is_live == other.swarm.live.is_some()

@@ -9,9 +9,11 @@ use swarm_plan_core::yaml;
 use crate::deploy::{InputError, relativize_path};
 use crate::repository::disk::path_for_display;
 
-/// Fails if one of the stack `files` cannot be parsed in full for a reason that Docker does not have.
+/// Fails if one of the stack `files` exceeds a limit of our YAML parser, as with too many values or aliases. Docker
+/// might accept such a file, so it is reported as an unreadable input and not as a finding.
 pub(super) fn check(files: &[SourceId], sources: &Sources) -> Result<(), InputError> {
-    /// A file with a dozen aliases has to be parsed for the answer, and a comparison reads it many times.
+    /// Caches the result for up to 4 MiB of text. The test can require parsing the file, and a comparison reads the
+    /// same file many times.
     static EXCESSES: Memo<Option<String>> = Memo::with_limit(4 << 20);
 
     for &id in files {

@@ -258,10 +258,12 @@ impl StackDeploy {
     ) -> Result<Vec<SourceId>, InputError> {
         let mut files = Vec::new();
         for path in &self.source.files {
+            // A stack that was exported from a running swarm has its text in memory, and no file on disk.
             let text = match &self.source.exported {
                 Some(text) => Some(text.to_string()),
                 None => workspace.text(path, &*workspace.files)?,
             };
+            // An editor skips a file that it cannot read.
             let Some(text) = text else { continue };
             let name =
                 if is_stdin(path) { "<stdin>".to_owned() } else { path.display().to_string() };
@@ -353,8 +355,10 @@ impl StackDeploy {
         shared_paths
     }
 
-    /// Keeps what only the inventory knows, such as zones and `shared-paths`, before a live swarm or a snapshot replaces it.
+    /// Saves the inventory file in `replaced_inventory`, before a running swarm or a snapshot takes its place. Docker
+    /// does not report keys such as `zone` and `shared-paths`, so they still have to come from the file.
     pub fn keep_inventory(&mut self, workspace: &Workspace) {
+        // The user has chosen the nodes, so the report need not warn that they may be those of another swarm.
         self.swarm.inventory_choice = InventoryChoice::Deliberate;
         // A stream can be read only once.
         let file =
@@ -364,11 +368,14 @@ impl StackDeploy {
         match read_from(file, &*workspace.inventories) {
             Ok(text) => {
                 let listed = workspace.parse_nodes(&name, SourceId::default(), &text);
+                // The swarm supplies the `reported` facts itself, such as its leader.
                 let facts = InventoryFacts {
                     reported: ReportedFacts::default(),
                     ..listed.cluster.facts.clone()
                 };
                 let mut settings = listed.cluster.nodes.iter().map(|it| ManualSettings::of(it));
+                // The file is needed only if it has such a key, at the top level or for a node, or has something that
+                // was not understood and may be a misspelled one.
                 if facts != InventoryFacts::NONE
                     || settings.any(|it| it != ManualSettings::default())
                     || listed.problems.iter().any(|it| it.kind.loses_value())

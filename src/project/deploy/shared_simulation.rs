@@ -170,6 +170,8 @@ pub(super) fn join_swarm(
         deploy.entry(member, strongest_evidence)
     });
 
+    // *Links* say which services call which, and so what else fails with a service. Only the setting `survive` needs
+    // them. The swarm does not show those in config files, so they are read from the files of the other running stacks.
     let running_links = if chosen.options.levels.policy().survive.is_empty() {
         Vec::new()
     } else {

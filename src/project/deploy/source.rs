@@ -164,10 +164,13 @@ impl DeploySource {
             method.variables.extend(source.listed_variables.clone());
             source.rendering.rewritten_by = overrides.rewritten_by;
             source.listed_strict = overrides.strict;
+            // With `strict = false`, the deploy may set further variables, and may have files that Git ignores or that
+            // are outside the repository.
             if overrides.strict == Some(false) {
                 source.unknown.variables = true;
                 source.unknown.files.repository = Some(project.root.clone());
             }
+            // `given-files` are missing or empty until the deploy.
             let given = overrides.given_files.iter().map(|it| settings_entry.folder.join(it));
             source.unknown.files.given = given.map(|it| disk::normalize_path(&it)).collect();
             // `nodes = ""` says that this stack has no inventory.

@@ -40,12 +40,13 @@ pub(super) struct VariableUsage {
 }
 
 impl DeployInputs {
-    /// Returns where the script of `diff --script` gets the variables of a `stack` from, and which are missing. `keys`
-    /// are the services that the steps of that script deploy.
+    /// Sorts the variables of a `stack` by where their values come from, so that the release script that
+    /// `diff --script` writes can set or require each. `keys` are the services that this script deploys.
     pub fn step_variables(&self, stack: &Stack, keys: &BTreeSet<&str>) -> StepVariables {
         let shell = variables::of_process();
         let mut listed = self.deploy.source.listed_variables.clone();
-        // Of the `variables` in the settings, keep those that a shell can set and that nothing overrides.
+        // The script assigns the `variables` of the settings itself. So it needs valid shell names, and must leave out
+        // those that the shell or an env file overrides.
         listed.retain(|name, value| {
             is_shell_identifier(name)
                 && !shell.contains_key(name)
@@ -58,9 +59,11 @@ impl DeployInputs {
                 let value = ShellValue { text: text.clone(), is_tag: usage.is_tag };
                 found.from_shell.insert(name.to_owned(), value);
             }
+            // A deployed service or an object uses the variable without a default.
             if usage.is_needed && !self.environment.contains_key(name) {
                 found.missing.insert(name.to_owned());
             }
+            // The value reaches the swarm, and the repository's own deploy script or settings may set it.
             if usage.is_sent && self.is_set_by_deploy(name) {
                 found.set_by_deploy.insert(name.to_owned());
             }
@@ -92,7 +95,8 @@ pub(super) fn variable_usages(
 ) -> BTreeMap<&str, VariableUsage> {
     let mut uses = Vec::new();
     for used in &stack.variables {
-        // A value is *sent* if it reaches the swarm. Swarm ignores `build` and the top-level `x-` keys.
+        // A value is *sent* if it reaches the swarm. Swarm ignores `build`, so a use there does not count at all. A use
+        // under a top-level `x-` key is not sent either, but still decides `is_tag`.
         let is_sent = match &used.path[..] {
             [section, _, setting, ..] if section == "services" && setting == "build" => continue,
             [section, key, ..] if section == "services" => is_deployed(key),
@@ -121,6 +125,7 @@ pub(super) fn variable_usages(
     let mut usages = BTreeMap::new();
     for (name, usage) in uses.into_iter().filter(|(name, _)| is_shell_identifier(name)) {
         let all: &mut VariableUsage = usages.entry(name.as_str()).or_insert(usage);
+        // A variable is a tag only if every use is in an image. For the other flags, one use is enough.
         all.is_tag &= usage.is_tag;
         all.is_sent |= usage.is_sent;
         all.is_needed |= usage.is_needed;

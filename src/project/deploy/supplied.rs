@@ -179,8 +179,10 @@ pub fn placeholder_patterns(finding: &Finding, sources: &Sources) -> Vec<String>
     patterns
 }
 
-/// Returns the words in upper case that an error touches, such as `ADMIN_LOGIN_HERE`, for a stack that a program is known
-/// to rewrite. A word that resembles a valid value, as `START_FIRST` does, is more likely a mistake.
+/// Returns the words in upper case within the span of an error, such as `ADMIN_LOGIN_HERE`. If a program is known to
+/// rewrite the stack, `swarm-plan add` tries them as values for the setting `placeholders`.
+///
+/// A word that resembles a valid value, as `START_FIRST` does, is left out, because it is more likely a mistake.
 pub fn uppercase_markers(finding: &Finding, sources: &Sources) -> Vec<String> {
     // With `rewritten-by`, the errors with which Docker rejects a stack have become warnings.
     let is_error = finding.severity == Severity::Error
@@ -190,7 +192,9 @@ pub fn uppercase_markers(finding: &Finding, sources: &Sources) -> Vec<String> {
     let is_about_secret = rules::definition(finding.rule).group == Group::Secrets;
     let text = &sources.get(finding.span.source).text;
     let touched = text.get(finding.span.range()).unwrap_or_default();
-    if !is_error || is_about_secret || finding.is_typo() || touched.contains('\n') {
+    // A span of several lines covers a whole block, and so points at no particular word.
+    let is_block = touched.contains('\n');
+    if !is_error || is_about_secret || finding.is_typo() || is_block {
         return Vec::new();
     }
 
@@ -208,6 +212,7 @@ pub fn uppercase_markers(finding: &Finding, sources: &Sources) -> Vec<String> {
         // Move past the word and the separator that follows it.
         start += word.len() + after.chars().next().map_or(0, char::len_utf8);
 
+        // The word is the name of a variable, as in `$TAG`, `${TAG}` or `TAG=1`.
         let is_variable = before.ends_with('$') || before.ends_with("${") || after.starts_with('=');
         if looks_like_mark(word) && !is_variable && !resembles_valid_value(word) {
             markers.push(word.to_owned());

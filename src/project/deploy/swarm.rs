@@ -42,8 +42,8 @@ impl ParsedNodes {
         Self { cluster: Arc::new(cluster), problems, completed: ParseCache::default() }
     }
 
-    /// Returns these nodes with the zones, firewalls and other manual keys of an inventory, and with its
-    /// mistakes. The inventory is added to the sources.
+    /// Returns these nodes, which come from a running swarm or a snapshot, with the keys that only an inventory `file`
+    /// has, such as zones and firewalls. The file is added to the `sources`, and the result is cached.
     pub(super) fn completed_by(
         &self,
         file: &ReplacedInventory,
@@ -54,9 +54,11 @@ impl ParsedNodes {
             let listed = Self::read(source, &file.text);
             let mut cluster = Cluster::clone(&self.cluster);
             copy_manual_settings(&listed.cluster, &mut cluster);
+            // What the swarm has reported, such as its leader, stays. The other facts come from the file.
             let reported = cluster.facts.reported;
             cluster.facts = InventoryFacts { reported, ..listed.cluster.facts.clone() };
-            // A misspelled `firewall` turns a check off. What the file says about tasks is replaced anyway.
+            // Keep the problems about text that was not understood, since a misspelled `firewall` would silently turn a
+            // check off. The others, such as those about tasks, concern data that the swarm replaces.
             let mistakes = listed.problems.into_iter().filter(|it| it.kind.loses_value());
             Self {
                 cluster: Arc::new(cluster),

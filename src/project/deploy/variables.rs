@@ -46,6 +46,7 @@ pub(super) fn of_deploy(
     stack_name: &str,
     workspace: &Workspace,
 ) -> Result<(Environment, Vec<FileGap>), InputError> {
+    // The script of `diff --script` replaces the repository's deploy script, so it gets none of that one's variables.
     if deploy.options.has_only_given_variables {
         return of_deploy(&deploy.without_discovered_variables(), stack_name, workspace);
     }
@@ -79,6 +80,8 @@ pub(super) fn of_deploy(
     // The deploy tool adds its own variables and its way of loading the stack, which records the misread lines.
     let environment =
         deploy.source.method.environment(misread, environment, &deploy.source.root, stack_name);
+    // With `cat a.yml b.yml | docker stack deploy -c -`, Docker gets several files as one text. The loader needs their
+    // indexes among the stack files.
     let root = &deploy.source.root;
     let joined_texts = deploy.source.method.joined_files.among(|part| {
         let part = full_path(&root.join(part));
@@ -86,6 +89,7 @@ pub(super) fn of_deploy(
     });
     let environment =
         environment.with_script(deploy_script(deploy)).with_joined_texts(joined_texts);
+    // Placeholders in env files, and values that are not valid UTF-8, become unknown values.
     let environment = with_env_placeholders(environment, deploy, workspace)?;
     Ok((without_replaced_bytes(environment), unread_lines))
 }
@@ -284,16 +288,20 @@ impl DeployInputs {
         located.collect()
     }
 
-    /// Fails if the stack uses a variable whose value is not valid UTF-8. A printed stack is deployed, so it cannot have a
-    /// placeholder there.
+    /// Fails if the stack uses a variable whose value is not valid UTF-8, such as `CITY=Köln` in Windows-1252.
+    ///
+    /// A check treats such a value as unknown. Commands whose output is deployed, such as `config`, need the real one.
     pub fn require_readable_values(&self) -> Result<(), InputError> {
+        // Reading the inputs has added each variable with an invalid value to these names.
         let unknown = &self.environment.given().names;
+        // The stack is parsed only if such a value turns up.
         let stack = LazyCell::new(|| {
             let context = DeployContext { depth: PreparationDepth::Specs, ..self.context() };
             prepare(&mut self.sources.clone(), context).stack
         });
         let is_used = |name: &String| {
             let entries = || stack.services.iter().flat_map(|it| &it.environment);
+            // A bare name, as in `environment: [CITY]`, uses the variable without a `$`.
             let is_passed_on = || {
                 entries().any(|it| it.name.value == *name && (it.from_shell || it.value.is_none()))
             };
@@ -305,6 +313,7 @@ impl DeployInputs {
             details: format!("the value of `{name}` is not valid UTF-8"),
         };
 
+        // Find where the value comes from, for the message: the shell, or a line of an env file.
         for (name, value) in of_process().iter() {
             if has_replaced_bytes(value) && is_used(name) {
                 return Err(invalid("the environment".to_owned(), name));
@@ -325,22 +334,27 @@ impl DeployInputs {
         Ok(())
     }
 
-    /// Returns the assignments of an env file in order, without those that the user's shell overrides.
+    /// Returns the name and the location of each assignment in an env file, in order, so that a report can say where a
+    /// value comes from. Assignments that the user's shell overrides are left out.
     fn assignments_in(&self, path: &Path) -> Vec<(String, EnvFileLocation)> {
         let text = text(path, self.tree())
             .inspect_err(|error| error.log("values are not traced to an env file"))
             .unwrap_or_default();
+        // Compose reads env files with its own syntax. Otherwise, a shell reads them.
         let is_of_compose = self.deploy.source.method.is_rendered_by_compose();
         let parsed =
             if is_of_compose { env_file::parse(&text) } else { shell_file::as_meant(&text) };
+        // A reference such as `$HOST` gets its value from an earlier line, or else from the deploy's variables.
         let values = parsed.values(|name, earlier| earlier.or(self.environment.get(name)).cloned());
 
         let shell = of_process();
         let file = self.shown_path(path.to_owned());
         let mut assignments = Vec::new();
         for (assignment, value) in values {
-            let used = self.environment.get(&assignment.name);
-            let is_overridden = used != Some(&value) && used == shell.get(&assignment.name);
+            let final_value = self.environment.get(&assignment.name);
+            // The deploy ends up with the shell's value instead of this line's. That includes having none at all.
+            let is_overridden =
+                final_value != Some(&value) && final_value == shell.get(&assignment.name);
             if !is_overridden {
                 let location = EnvFileLocation { file: file.clone(), line: assignment.line };
                 assignments.push((assignment.name.clone(), location));
@@ -583,7 +597,10 @@ impl Reader<'_> {
         Ok(())
     }
 
-    /// Returns the value of a variable that an env file refers to. `earlier` is the one from that file itself.
+    /// Resolves a reference in an env file, such as `$HOST` in `URL=https://$HOST`. `earlier` is the value from an
+    /// earlier line of the same file.
+    ///
+    /// The user's shell wins, then `earlier`, then a value that the deploy script sets, and then the files read so far.
     fn value_of(&self, name: &str, earlier: Option<&String>) -> Option<String> {
         let method = &self.deploy.source.method;
         let known = self
@@ -597,8 +614,9 @@ impl Reader<'_> {
             return Some(value.clone());
         }
 
-        let (_, formula) = method.loaded_env_files.values.get(name)?;
-        formula.value()
+        // An env file that the script loads may not have been added yet. Its value counts if it has no references.
+        let (_file, unexpanded) = method.loaded_env_files.values.get(name)?;
+        unexpanded.value()
     }
 
     /// Adds the variables of the env files that the deploy script loads, with the damage that a byte order mark (BOM)
@@ -708,14 +726,17 @@ impl Reader<'_> {
         }
     }
 
-    /// Appends a CR to each value in which the shell keeps one. Returns the line of the first.
+    /// Appends a carriage return (CR) to the values from an env file with Windows line endings, as a shell would:
+    /// `TAG=1` then sets `TAG` to `1\r`. Returns the first such line.
     fn append_carriage_returns(&mut self, file: &LoadedFile, path: &Path) -> Option<usize> {
+        // Whether the CR stays depends on how the script loads the file.
         if !file.keeps_cr {
             return None;
         }
         let text = text(path, &*self.workspace.files).ok()?;
-        // Git can convert the line endings of a committed file, but never sees an ignored one.
         let source = &self.deploy.source;
+        // The CRs may exist only in this checkout, because Git can convert line endings. They reach the deploy if the
+        // file is a local one that the repository lacks (`followed_env_files`), or if Git stores it with them.
         let is_deployed_as_is = || {
             source.followed_env_files.iter().any(|it| it == path)
                 || disk::is_stored_with_cr(&source.root, &file.path)
@@ -725,6 +746,7 @@ impl Reader<'_> {
         }
 
         let mut assignments = shell_file::as_meant(&text).assignments;
+        // A variable is not affected if its final value comes from another file.
         assignments.retain(|it| it.ends_with_cr && comes_from(file, &it.name, self.deploy));
         for assignment in &assignments {
             if let Some(value) = self.variables.get_mut(&assignment.name)

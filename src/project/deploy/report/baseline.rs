@@ -78,7 +78,8 @@ pub struct Baseline {
 impl Baseline {
     /// Reads the baseline that the user has `named`, or else those that the settings of these deploys name.
     ///
-    /// An empty file in the settings accepts nothing, so that `check --format json > FILE` writes all findings into it.
+    /// A file that the settings name is skipped if it is empty. With `check --format json > FILE`, the shell empties
+    /// the baseline before we read it, and all findings must then be written into it.
     ///
     /// # Errors
     ///
@@ -142,8 +143,9 @@ impl Baseline {
             finding.rule = String::from(rules::current(&finding.rule));
             finding.path = absolute(folder.join(&finding.path));
             missing_files.insert(finding.path.clone());
+            // Reports of early releases can have a file's byte order mark in the YAML path (`key`) and in the subject
+            // of a finding. Such a subject never matches, so the finding is also matched by its cleaned key.
             if let Some(key) = finding.key.as_mut().filter(|it| it.contains(BYTE_ORDER_MARK)) {
-                // Up to 44eab02b, the mark was a part of a file's first key, and so of the subject.
                 key.retain(|it| it != BYTE_ORDER_MARK);
                 if finding.subjects.is_some() {
                     without_subjects.push(finding.clone());
@@ -164,17 +166,15 @@ impl Baseline {
     /// Marks the findings of `stacks` that this baseline lists as accepted. Errors that make Docker refuse the deploy
     /// are not accepted, because the deploy would still fail. Returns the number of those errors.
     pub(super) fn accept(&self, stacks: &mut [StackReport]) -> usize {
-        // Match the findings with those of the baseline. Here, "new" means that the baseline lacks a finding. Copies
-        // in other stacks take no part. `home` gives each a
-        // number for its file, except that conflicts share one, because a conflict can be listed in the file of either
-        // side.
+        // Match the findings with those of the baseline, without the hidden copies that other stacks have of them.
+        // Here, "new" means that the baseline lacks a finding.
         let findings = stacks.iter().flat_map(|stack| {
             let listed = stack.findings.iter().filter(|it| !it.stage.listing.is_copy);
             listed.map(|it| {
-                (
-                    home(&absolute(stack.file_of(it.span)), it.conflict().is_some()),
-                    at_lowest_saved_severity(it),
-                )
+                // A conflict between stacks can be listed in the file of either side, so all conflicts share one ID.
+                let file_id = home(&absolute(stack.file_of(it.span)), it.conflict().is_some());
+                // A finding that has become more severe is new, unless an earlier release just rated it lower.
+                (file_id, at_lowest_saved_severity(it))
             })
         });
         let findings: Vec<_> = findings.collect();
@@ -198,6 +198,7 @@ impl Baseline {
         let mut refusal_count = 0;
         for (index, finding) in listed.enumerate() {
             if are_new[index] {
+                // If the finding has several locations, lead with one that the baseline lacks.
                 matches.locate_new(index, finding);
                 continue;
             }

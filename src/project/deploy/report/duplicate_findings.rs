@@ -23,8 +23,8 @@ struct Occurrence {
 /// Makes the report show each finding once, even if several stacks have a copy of it: because they share a file, or
 /// because they are the sides of one conflict, such as two stacks that publish the same port.
 ///
-/// One copy represents the others. It gets a `listing` that names all their stacks, and only findings with a listing
-/// are shown. Returns the position of each hidden copy, paired with that of its representative.
+/// One copy represents the others, and its `listing` names all their stacks. The others are marked with `is_copy`, and
+/// hidden. Returns the position of each hidden copy, paired with that of its representative.
 pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)> {
     let stacks_per_file = count_stacks_per_file(stacks);
     shared_ignores::drop_used_in_report(stacks, &stacks_per_file);
@@ -46,11 +46,14 @@ pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)>
         let is_partial = is_about_one_file && group.len() < stacks_with_file;
         let mut labels: Vec<_> = group.iter().map(|it| stacks[it.stack].label.clone()).collect();
         labels.dedup();
+        // When two revisions are compared, these are the copies that the change has introduced.
         let added = group.iter().filter(|it| stacks[it.stack].findings[it.finding].is_new());
         let is_new = added.clone().next().is_some();
+        // A change adds a conflict to only one side, but it concerns both, so no stack is singled out.
         let added = added.filter(|_| is_about_one_file);
         let labels_where_added = added.map(|it| stacks[it.stack].label.clone()).collect();
 
+        // The copies can be on different swarms, so the one that is shown gets the commands and inventories of all.
         if group.len() > 1 {
             let copies = group.iter().map(|it| &stacks[it.stack].findings[it.finding]);
             let helps: Vec<_> = copies.clone().map(|it| it.typed_help().clone()).collect();

@@ -60,7 +60,7 @@ pub struct RepositoryReport {
 }
 
 impl StacksToCheck {
-    /// Gives the chosen stacks their neighbors, and returns the report of those whose index `is_wanted`.
+    /// Checks those of the `chosen` stacks whose index `is_wanted`, in parallel, and returns their findings.
     pub fn report(
         &mut self,
         is_wanted: impl Fn(usize) -> bool,
@@ -72,6 +72,7 @@ impl StacksToCheck {
             return report;
         }
 
+        // Tell each stack about the others on its swarm, as for port conflicts. The stacks that this parses are reused.
         let mut loaded = neighbors::link(&mut self.chosen, &self.others, &self.workspace);
         let jobs = wanted.into_iter().map(|at| (at, loaded.remove(&at))).collect();
         let parts =
@@ -81,7 +82,9 @@ impl StacksToCheck {
             report.stacks.extend(part.stacks);
             report.unreadable.extend(part.unreadable);
         }
+        // An ignore comment that seems unused may be needed by an unchecked stack with the same file.
         report.spare_ignores_of_unchecked(self);
+        // Merge the findings that several stacks share, and apply the baselines.
         report.settle(&self.baselines);
         report
     }

@@ -86,15 +86,18 @@ pub fn unmatched<'a>(
     entries
 }
 
-/// Returns the keys and full names of a stack's services, and those in its inventory. Returns `None` if some might be
-/// hidden, as by a syntax error, or because the stack was not found by searching the repository.
+/// Returns the names that a `min-available` entry can match: the keys and full names of a stack's services, such as
+/// `web` and `shop_web`, and the services that its inventory lists. Returns `None` if there might be more.
 fn service_names(deploy: &StackDeploy, workspace: &Workspace) -> Option<BTreeSet<String>> {
+    // A file from a pipe cannot be read again. A stack without an `origin` was named by the user instead of found by
+    // searching the repository, so other stacks may be unknown.
     if !deploy.is_repeatable() || deploy.source.origin.is_none() {
         return None;
     }
     // The check of the stack itself reports this error.
     let LoadedStack { inputs, stack, .. } =
         LoadedStack::read(deploy.without_lookups(), workspace).ok()?;
+    // A syntax error can hide services, and a partial stack may have more files than we know.
     if stack.is_broken() || stack.unknown.partial.is_some() {
         return None;
     }

@@ -22,10 +22,12 @@ impl ClientOptions {
         if let Some(directory) = &self.config {
             surroundings.folder.clone_from(directory);
         }
+        // Only these two options turn TLS on. The others, such as `--tlscacert`, just name files.
         surroundings.tls |=
             self.tls.iter().any(|it| it == "--tls" || it.starts_with("--tlsverify"));
 
         let mut target = Target::find(host, context, &surroundings)?;
+        // If we connect through the Docker CLI, as for SSH or TLS, it needs these options too.
         if let EngineTransport::Client(arguments) = &mut target.transport {
             arguments.extend(self.config.iter().map(|it| format!("--config={}", it.display())));
             arguments.extend(self.tls.iter().cloned());

@@ -115,6 +115,8 @@ impl Connection {
     }
 }
 
+/// Reads up to `CHUNK` bytes, and retries if a signal interrupts the read. Returns an empty vector at the end of the
+/// stream.
 fn read_chunk(from: &mut impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = vec![0; CHUNK];
     loop {

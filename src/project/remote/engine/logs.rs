@@ -54,6 +54,7 @@ pub(super) fn read(
         let mut logs = read_all(http, first);
 
         for (ids, thread) in other_groups {
+            // If a thread could not start or has panicked, the logs of its tasks count as absent.
             let read = thread.ok().and_then(|it| it.join().ok());
             logs.extend(read.unwrap_or_else(|| vec![Err(LogError::Absent); ids.len()]));
         }

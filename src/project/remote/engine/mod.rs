@@ -129,14 +129,16 @@ pub fn read(target: &Target) -> Result<Found, Error> {
     Ok(Found { snapshot, unknown: engine.unknown })
 }
 
-/// Returns the newest API version that both sides support.
+/// Asks the Engine for its API version, and returns the newest one that both sides support, such as `1.41`.
 fn negotiate(http: &mut EngineHttpClient) -> Result<String, Error> {
+    // The first request over SSH includes the login, which can wait for a key or a second factor.
     if http.target().uses_ssh {
         http.renew(RequestDeadline::after(SSH_LOGIN_TIME));
     }
     let ping = http.get("/_ping")?;
     http.renew(RequestDeadline::start());
 
+    // Not every server reports the version in its answer to `/_ping`, so `/version` is the fallback.
     let reported = match ping.api_version {
         Some(reported) if ping.status == 200 => reported,
         _ => version(http)?,

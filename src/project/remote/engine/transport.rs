@@ -52,6 +52,7 @@ impl Resolver for NoResolver {
 impl Connector for EngineTransport {
     type Out = EngineStream;
 
+    /// Opens a connection to the Engine for ureq. The transport has the address, so the URL of the request is not used.
     fn connect(
         &self,
         details: &ConnectionDetails,

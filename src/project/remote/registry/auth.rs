@@ -128,6 +128,7 @@ fn split_challenges(header: &str) -> Vec<&str> {
         if character != ',' || is_quoted {
             continue;
         }
+        // Skip the word after the comma. If no `=` follows, that word is a scheme, and starts the next challenge.
         let after_word = header[at + 1..].trim_start().trim_start_matches(|it| !" =,".contains(it));
         if !after_word.trim_start().starts_with('=') {
             challenges.push(header[start..at].trim());

@@ -27,8 +27,10 @@ fn variable(name: &str) -> Option<String> {
     read(&name.to_ascii_uppercase()).or_else(|| read(name))
 }
 
-/// Returns whether a `NO_PROXY` list matches. An entry is `*`, a range of IPv4 addresses, or a host
-/// with an optional port. `example.com` includes its subdomains, and `.example.com` is only those.
+/// Returns whether the `NO_PROXY` `list` exempts the host and port in `authority` from the proxy.
+///
+/// An entry is `*`, a range of IPv4 addresses, or a host with an optional port. `example.com` includes its subdomains,
+/// while `.example.com` and `*.example.com` are only those.
 fn is_excluded(list: &str, scheme: &str, authority: &str) -> bool {
     let authority = authority.to_ascii_lowercase();
     let (host, port) = split_port(&authority);
@@ -36,6 +38,7 @@ fn is_excluded(list: &str, scheme: &str, authority: &str) -> bool {
     let matches = |entry: &str| {
         let (domain, only_port) = split_port(entry);
         let domain = domain.trim_start_matches('*');
+        // The suffix must start at a label, so that `example.com` does not match `badexample.com`.
         let is_in_domain = host.strip_suffix(domain).is_some_and(|subdomain| {
             subdomain.is_empty() || subdomain.ends_with('.') || domain.starts_with('.')
         });

@@ -65,6 +65,8 @@ fn is_in_system(_: &CertificateDer<'_>) -> bool {
 }
 
 impl ServerCertVerifier for CertificateVerifier {
+    /// Accepts a registry's certificate if it is valid for `name`, and either the certificates that the user has
+    /// installed for this registry or those of the system vouch for it.
     fn verify_server_cert(
         &self,
         certificate: &CertificateDer<'_>,
@@ -79,6 +81,7 @@ impl ServerCertVerifier for CertificateVerifier {
                 Ok(ServerCertVerified::assertion())
             }
             Err(error) => {
+                // If the system has no certificates, the first error stands.
                 let system = SYSTEM.as_ref().ok_or(error)?;
                 system.verify_server_cert(certificate, intermediates, name, ocsp, now)
             }

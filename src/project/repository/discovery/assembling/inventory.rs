@@ -130,7 +130,8 @@ impl Inventories {
         }
     }
 
-    /// Returns the inventory that is named after an `environment`, unless a `nodes.yml` is nearer to `folder`.
+    /// Searches `folder` and its ancestors for an inventory that is named after an `environment`, such as
+    /// `nodes.staging.yml`. Returns `None` if there is none, or if a plain `nodes.yml` is nearer.
     pub(crate) fn of_environment(
         &mut self,
         environment: &DeployEnvironment,
@@ -141,7 +142,7 @@ impl Inventories {
             return None;
         }
 
-        let default =
+        let plain_inventory =
             self.nearest(folder, files).and_then(Result::ok).filter(|it| is_named_inventory(it));
         for folder in folder.ancestors() {
             let named = self
@@ -150,7 +151,8 @@ impl Inventories {
                 .or_insert_with(|| environment_inventories_in(folder, files));
             let found =
                 environment.names.iter().find_map(|name| named.iter().find(|(it, _)| it == name));
-            let is_last = default.as_deref().and_then(Path::parent) == Some(folder)
+            // The search ends in the directory of the nearest `nodes.yml`, or at the root of the repository.
+            let is_last = plain_inventory.as_deref().and_then(Path::parent) == Some(folder)
                 || is_repository(folder, files);
             if found.is_some() || is_last {
                 return found.map(|(_, path)| path.clone());
@@ -256,24 +258,29 @@ fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
         Ok(bytes) => bytes,
         Err(error) => {
             let reason = Unreadable::from(&error);
+            // These errors show that the file is there, as when `git-crypt` has locked it. With any other, it counts as
+            // absent.
             let exists = matches!(reason, Unreadable::TooLarge | Unreadable::Forbidden)
                 || reason.is_locked();
             return exists.then_some(Err(SkippedInventory::Unreadable(path, reason)));
         }
     };
-    // A wrong encoding does not make it the file of another program. Reading the inventory reports that mistake.
+    // A wrong encoding does not make it the file of another program, so decode it leniently, and drop the NUL bytes of
+    // UTF-16. Reading the inventory reports that mistake.
     let mut text = decode_lossy(&bytes).replace('\0', "");
 
+    // The saved output of `docker node ls` is an inventory too.
     if inventory::is_node_table(&text) {
         return Some(Ok(path));
     }
 
     let (mut cluster, mut problems) = inventory::read(SourceId::default(), &text);
+    // The nodes that `swarm-plan init` writes are made up, and say nothing about the swarm until the user edits them.
     if has_assumed_nodes(&text, &cluster) {
         return Some(Err(SkippedInventory::Assumed(path)));
     }
 
-    // With a typo in `nodes`, the file is ours if it is once the key is right.
+    // A typo such as `node:` hides all nodes, so judge the file as if that key were spelled correctly.
     let is_misspelled_nodes = |problem: &&Problem| match &problem.kind {
         Kind::UnknownKey { key, known } => near(key, known.iter().copied()) == Some("nodes"),
         _ => false,
@@ -300,7 +307,7 @@ fn describes_swarm(text: &str, cluster: &Cluster, problems: &[Problem]) -> bool 
         return false;
     }
 
-    // The file is ours if more is understood than not. A foreign key is unknown and no typo, such as `ip`. Each node
+    // The file is ours if more is understood than not. A foreign key is unknown and no typo, such as `user`. Each node
     // counts once for each of its CPUs, memory and labels keys, and at least once.
     let foreign_key_count = problems.iter().filter(|it| is_foreign_key(it)).count();
     let facts_per_node = cluster.nodes.iter().map(|node| {
@@ -368,6 +375,8 @@ mod tests {
         let example = format!("nodes:\n{example}");
         let assumed = mark_as_assumed("nodes:\n  a: {role: manager}\n");
         let saved_again = assumed.replace('\n', "\r\n");
+        // A nearer file is skipped if its nodes are made up, even with other line endings, or if it is another
+        // program's.
         for other in [
             &example,
             &assumed,
@@ -378,6 +387,7 @@ mod tests {
             fs::write(below.join("nodes.yml"), other).unwrap();
             assert_eq!(found(), Some(root.join("nodes.yaml")), "{other}");
         }
+        // A nearer file is used despite its mistakes, and so is a generated one that the user has edited.
         for text in [
             ours,
             &ours.replace("nodes:", "node:"),

@@ -235,28 +235,29 @@ pub fn is_retired(file: &str) -> bool {
 /// Whether the path of a file says that it is for development, a test, an example or a copy.
 ///
 /// A word must be the whole name of a directory, or end the name of the file, as in `shop.dev.yml`. Elsewhere it is
-/// often a part of a product's name, as in `local-ai.yml` or `speed-test/stack.yml`.
+/// often a part of a product's name, as in `local-ai.yml` or `speed-test/stack.yml`. Only a word for a test or an
+/// example can also start the file's name, as in `test-shop.yml`.
 pub fn is_spare(file: &str) -> bool {
-    let is_trial = |word: &String| {
+    let is_test_or_example = |word: &String| {
         matches!(word.as_str(), "test" | "tests" | "testing" | "examples" | "samples" | "fixtures")
             || stage(word) == Some(EnvironmentKind::Demo)
             || means(word, PathWordMeaning::TestSuite)
     };
-    let says_so = |word: &String| {
-        is_trial(word)
+    let is_spare_word = |word: &String| {
+        is_test_or_example(word)
             || stage(word) == Some(EnvironmentKind::Development)
             || means(word, PathWordMeaning::Workstation)
             || matches!(word.as_str(), "copy" | "debug" | "draft" | "old" | "orig" | "tmp")
     };
     let is_spare_directory = |directory: &str| {
         let own = without_fillers(split_lowercase_words(directory));
-        !own.is_empty() && own.iter().all(says_so)
+        !own.is_empty() && own.iter().all(is_spare_word)
     };
 
     let name = without_fillers(stem_words(file));
     is_retired(file)
-        || name.last().is_some_and(says_so)
-        || name.first().is_some_and(is_trial)
+        || name.last().is_some_and(is_spare_word)
+        || name.first().is_some_and(is_test_or_example)
         // `db-backup.yml` makes backups, but `db.backup.yml` is one.
         || path::name(file).contains(".backup.")
         || path::folder(file).split('/').any(is_spare_directory)

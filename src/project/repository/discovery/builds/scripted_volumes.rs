@@ -36,11 +36,13 @@ pub(super) fn changed_by(words: &[String]) -> Vec<String> {
         pair[0] == "volume" && matches!(pair[1].as_str(), "prune" | "remove" | "rm")
     };
     if let Some(at) = words.windows(2).position(is_removal) {
+        // Options are no names, and neither is the `{}` of `xargs -I {}`.
         let names = words[at + 2..].iter().filter(|it| !it.starts_with('-') && *it != "{}");
         let names: Vec<_> = names.map(|it| placeholder::display_with_wildcards(it)).collect();
-        // `prune` and `xargs` choose the names.
+        // Without names, `prune` or `xargs` chooses them, so any volume may be removed.
         return if names.is_empty() { vec!["*".to_owned()] } else { names };
     }
+    // Only commands such as `docker run` and `docker service create` mount volumes.
     if !words.iter().any(|it| it == "run" || it == "create") {
         return Vec::new();
     }

@@ -59,10 +59,11 @@ impl UndistributedImages {
     }
 }
 
-/// Whether a program can copy an image to another node, as `docker save` and any unknown program can.
+/// Whether a command that follows an image's build might copy that image to another node, as `docker save` can. If so,
+/// the image is not reported as missing there.
 fn may_distribute(program: &str, arguments: &[String]) -> bool {
     const HARMLESS: [&str; 6] = ["date", "false", "hostname", "pwd", "sleep", "wait"];
-    // `pussh` is a plugin that copies an image over SSH.
+    // `docker run` starts a container that can do anything, and `pussh` is a plugin that copies an image over SSH.
     const OF_DOCKER: [&str; 4] = ["load", "pussh", "run", "save"];
 
     let has = |words: &[&str]| arguments.iter().any(|it| words.contains(&it.as_str()));
@@ -72,7 +73,9 @@ fn may_distribute(program: &str, arguments: &[String]) -> bool {
             let has_global_option = arguments.first().is_some_and(|it| it.starts_with('-'));
             has(&OF_DOCKER) || (has_global_option && has(&["build", "push"]))
         }
+        // An unknown program can do anything. The name is empty for a CI step that uses no action.
         ProgramAction::Unknown => !program.is_empty() && !HARMLESS.contains(&program),
+        // These run other code, as `python`, `ssh` and `make` do.
         ProgramAction::Interprets
         | ProgramAction::RunsRemotely
         | ProgramAction::RunsTargets(_)

@@ -39,6 +39,7 @@ pub(crate) fn take(
         .filter(|it| {
             (has_clear_stack && !is_clearly_stack(it)) || (has_likely_stack && !is_for_swarm(it))
         })
+        // In a `stack.yml` with a `deploy` key, a key of Compose is a mistake that must be reported.
         .filter(|it| {
             !world.stack_files.get(*it).is_some_and(|summary| is_stack_by_name(it, summary))
         })

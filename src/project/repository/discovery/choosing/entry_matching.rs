@@ -171,36 +171,38 @@ pub(crate) fn contradicts(tree: &Tree, entry: &DiscoveredStack, command: &Discov
         || has_rival_env_file(tree, entry, command)
 }
 
-/// Gives the deploy of an entry what discovery knew about an `other` stack with one of its files.
+/// Copies to the `deploy` of a `[[stacks]]` entry what discovery knows about an `other` stack that shares a file with
+/// it, so that listing a stack in the settings does not lose that knowledge.
 ///
-/// If a step fills the placeholders of `base.yml` or sets its variables there, it must do so wherever that file is used.
+/// For example, if a script replaces `__TAG__` in `base.yml`, that is a placeholder wherever the file is used.
 fn keep_knowledge_of_files(tree: &Tree, deploy: &mut DiscoveredStack, other: &DiscoveredStack) {
     let is_guess = other.stack.from == Origin::Look;
     let has_own_command = !deploy.facts.routes.is_empty();
+    // An entry with a command of its own takes nothing from another command. A guessed stack has no command, so what is
+    // known about its files still applies.
     if has_own_command && !is_guess {
         return;
     }
 
     let unknown = &mut deploy.facts.unknown;
-    // An alias such as `*defaults` stands for a missing file, and the entry has all files.
+    // An undefined alias such as `*defaults` is recorded as a placeholder because a file may be missing. It is not
+    // copied, since the entry lists all files.
     for mark in other.facts.unknown.substitution_markers.iter().filter(|it| !it.starts_with('*')) {
         if !unknown.substitution_markers.contains(mark) {
             unknown.substitution_markers.push(mark.clone());
         }
     }
     unknown.is_template |= other.facts.unknown.is_template;
-    for (file, template) in
-        other.facts.method.env_placeholders.0.iter().filter(|(_, it)| !it.is_loaded)
-    {
-        deploy
-            .facts
-            .method
-            .env_placeholders
-            .0
-            .entry(file.clone())
-            .or_insert_with(|| template.clone());
+
+    // Copy the placeholders in the `env_file` of a service. An env file that the other deploy loads is its own.
+    let own_templates = &mut deploy.facts.method.env_placeholders.0;
+    let other_templates = &other.facts.method.env_placeholders.0;
+    for (file, template) in other_templates.iter().filter(|(_, it)| !it.is_loaded) {
+        own_templates.entry(file.clone()).or_insert_with(|| template.clone());
     }
 
+    // Assume that the entry's deploy sets the same variables and creates the same files as the other command.
+    // `infer_from_other_deploys` handles the commands that have exactly the entry's files.
     if !is_guess && other.stack.files != deploy.stack.files {
         unknown.is_substituted |= other.facts.unknown.is_substituted;
         unknown.files.created.extend(other.facts.unknown.files.created.iter().cloned());
@@ -281,7 +283,9 @@ fn infer_from_other_deploys<'a>(
     deploy
 }
 
-/// Returns the deploy of an entry with the facts from its command.
+/// Combines a `[[stacks]]` `entry` of the settings with the discovered deploy that it describes. The entry gives the
+/// name and the files. The `command` gives the tool, the flags and the doubts about its inputs (`unknown`), except for
+/// those that the entry resolves.
 fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> DiscoveredStack {
     let mut deploy = entry.clone();
     add_inputs(&mut deploy, command);
@@ -292,6 +296,7 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
     deploy.facts.unknown = UnknownDeployInputs { name: false, ..command.facts.unknown.clone() };
 
     let unknown = &mut deploy.facts.unknown;
+    // `Origin::Look` means that the stack was only guessed from its files, and has no real command.
     if command.stack.from == Origin::Look {
         // The entry says which files form the stack, and its `env-files` and `given` say which variables are set. It
         // does not say what happens to those files, so the other doubts remain.
@@ -299,19 +304,19 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
         unknown.partial = None;
         unknown.candidates = None;
         unknown.deployment.take_if(|it| *it == UnknownDeployment::GuessedMerge);
-        // Without `deployed-with`, it gives even a file with `!reset` straight to Docker.
+        // Discovery guesses that Compose merges a file with `!reset`. An entry has to say so with `deployed-with`.
         deploy.facts.method.tool.take_if(|it| *it == Tool::ComposeConfig);
     } else {
         deploy.facts.sourced.clone_from(&command.stack.env_files);
     }
 
-    // The entry says that the stack is deployed without the override that a developer may have.
+    // If the script adds an override only when it exists, the entry's list of files shows that it is not needed.
     if command.facts.lacks_only_optional_files {
         unknown.partial.take_if(|it| matches!(it, PartialStack::MissingFile(_)));
     }
 
     if entry.states_tool() {
-        // The owner has said what gets the files, so it doesn't matter that a script could not be followed.
+        // `deployed-with` says what gets the files, so it doesn't matter that a script could not be followed.
         unknown.deployment.take_if(|it| it.script().is_some());
     }
 
@@ -320,6 +325,9 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
         entry.facts.entry.as_ref().is_some_and(|it| it.deploy.rewritten_by.is_some());
     unknown.is_undeployed &= !has_rewriter;
 
+    // Record whether adding `deployed-with` would remove all doubt about what Docker gets, so that a report can suggest
+    // it. That holds if the programs that may change the files (`steps`) are only guessed, or if there are none and a
+    // script could not be followed.
     let is_unfollowed = unknown.deployment.as_ref().is_some_and(|it| it.script().is_some());
     let has_only_guesses =
         command.facts.has_guessed_steps || (is_unfollowed && unknown.steps.is_empty());

@@ -154,16 +154,19 @@ fn supply_missing_name(
     }
 }
 
-/// Returns whether two commands deploy the same stack, although one may show less of the deploy.
+/// Returns whether two commands deploy the same stack to the same place, and so can be merged. One may show less than
+/// the other, such as no name or fewer env files, but they must not contradict each other.
 fn is_same(world: &DiscoveryFiles, one: &DiscoveredStack, other: &DiscoveredStack) -> bool {
     let a = &one.stack;
     let b = &other.stack;
     let is_subset = |a: &[String], b: &[String]| a.iter().all(|it| b.contains(it));
+    // This is the context or the host that a command selects, if any.
     let target = |command: &DiscoveredStack| {
         let mut targets = command.facts.routes.iter().map(|it| &it.target);
         targets.find(|it| it.is_given()).cloned().unwrap_or_default()
     };
 
+    // Different values of a variable only matter if the stack uses it. A file that was not read may use any.
     let is_used = |name: &String| {
         let mut files = a.files.iter().map(|it| world.stack_files.get(it));
         files.any(|summary| summary.is_none_or(|it| it.is_unread || it.variables.contains(name)))
@@ -178,6 +181,7 @@ fn is_same(world: &DiscoveryFiles, one: &DiscoveredStack, other: &DiscoveredStac
     let targets_agree = || !target(one).differs_from(&target(other));
     let variables_agree = || !one.facts.method.variables.iter().any(differs);
 
+    // Joining files with `cat` gives Docker other input than passing each with `-c`.
     let has_same_texts = a.files == b.files
         && one.facts.method.joined_files.texts == other.facts.method.joined_files.texts;
 

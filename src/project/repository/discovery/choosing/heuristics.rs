@@ -130,6 +130,8 @@ fn has_enough_signs(
         || path::name(folder) == "stacks";
     let needed_signs = if is_likely_place { 1 } else { 2 };
 
+    // Each of these is enough alone: a key that only Swarm reads, a name such as `stack.yml`, or siblings that are
+    // mostly stacks.
     if stack_file.is_for_swarm || is_called_stack(file) || context.among_stacks.contains(file) {
         return true;
     }
@@ -161,23 +163,27 @@ fn unused_external_objects(world: &DiscoveryFiles, file: &str) -> usize {
 pub(crate) fn is_sample(file: &str, stack_file: &StackFile, context: &RepositoryContext) -> bool {
     let folder = path::folder(file);
     let name = path::name(file).to_ascii_lowercase();
-    let is_near = context.folders.contains(folder);
+    let is_beside_deployed_stack = context.folders.contains(folder);
     let is_among_stacks = folder.split('/').any(|it| it == "stacks");
 
-    // Under `stacks`, these are names of stacks.
+    // `stacks/docs` and `stacks/backup` are stacks of those names.
     let is_stack_name = |it: &str| is_among_stacks && matches!(it, "docs" | "backup");
+    // `purposes` exempts a word such as `test` if the repository deploys to an environment of that name.
     let is_sample = |word: &str| {
         (context.purposes.shows(word, PathWordMeaning::SampleDirectory) && !is_stack_name(word))
             || word.starts_with("legacy")
     };
-    // A hidden directory such as `.deploy` can have real stacks, but not one such as `.stack_tests`.
+    // A hidden file or directory is skipped, unless the file has a key that only Swarm reads, as it can in `.deploy`.
+    // Even then, a name such as `.stack_tests` rules it out.
     let is_hidden = |part: &str| {
         part.starts_with('.')
             && (!stack_file.is_for_swarm || part.split(['.', '_', '-']).any(is_sample))
     };
 
-    let is_in_sample_directory =
-        || !is_near && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase()));
+    // A directory such as `examples` has no samples if a command deploys one of its files.
+    let is_in_sample_directory = || {
+        !is_beside_deployed_stack && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase()))
+    };
     let has_sample_name = || {
         let mut words = name.split(|it: char| !it.is_alphanumeric());
         words.any(|it| means(it, PathWordMeaning::SampleFile))

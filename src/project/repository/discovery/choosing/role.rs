@@ -126,35 +126,48 @@ pub(crate) fn needs_swarm(file: &str, summary: &StackFile) -> bool {
         || is_named_for_swarm(file)
 }
 
-/// Weighs the signs for Compose against those for Swarm.
+/// Whether a file that no command deploys is meant for `docker compose` rather than for Swarm.
 fn is_for_compose(
     world: &DiscoveryFiles,
     file: &str,
     summary: &StackFile,
     context: &RepositoryContext,
 ) -> bool {
-    let is_among_stacks =
-        summary.signs > 1 && path::folder(file).split('/').any(|it| it == "stacks");
-    let is_local = (summary.builds && !is_among_stacks && !is_stack_by_name(file, summary))
-        || stem_words(file).iter().any(|it| means(it, PathWordMeaning::Local));
-    let is_private = path::name(file).contains(".local.")
-        && summary.comments.is_empty()
-        && !is_named_for_swarm(file);
+    // A script that starts the file with Compose settles it.
     let started = context.started.get(file);
-    let is_started_by_script = started == Some(&DeployEvidence::Deployed);
-    let suggests_swarm = || summary.is_for_swarm || (is_named_for_swarm(file) && summary.signs > 1);
-    let suggests_compose = || {
-        started.is_some()
-            || context.instructed.contains(file)
-            || reserves_gpu(&world.stack_text(file))
-    };
+    if started == Some(&DeployEvidence::Deployed) {
+        return true;
+    }
 
-    let is_only_local = || is_local && !suggests_swarm();
-    let suits_compose = || !needs_swarm(file, summary) && suggests_compose();
-    is_started_by_script || is_private || is_only_local() || suits_compose()
+    // `compose.local.yml` is for a developer's machine even if it has Swarm's keys. Only a deploy command in its
+    // comments, or a name such as `stack.local.yml`, overrules that.
+    let has_deploy_comment = !summary.comments.is_empty();
+    if path::name(file).contains(".local.") && !has_deploy_comment && !is_named_for_swarm(file) {
+        return true;
+    }
+
+    // Swarm cannot run a service that has only `build`, so that suggests local use. In a file that is clearly meant as
+    // a stack, it is a mistake to report instead. *Signs* are hints of Swarm, such as an overlay network.
+    let has_several_signs = summary.signs > 1;
+    let is_among_stacks =
+        has_several_signs && path::folder(file).split('/').any(|it| it == "stacks");
+    let builds_locally = summary.builds && !is_among_stacks && !is_stack_by_name(file, summary);
+    // A word such as `dev` in the name suggests local use too. Strong evidence for Swarm overrules both hints.
+    let is_local =
+        builds_locally || stem_words(file).iter().any(|it| means(it, PathWordMeaning::Local));
+    let suggests_swarm = || summary.is_for_swarm || (is_named_for_swarm(file) && has_several_signs);
+    if is_local && !suggests_swarm() {
+        return true;
+    }
+
+    // A document or a comment may start the file with Compose, or it may ask for a GPU as only Compose can. These
+    // hints count only if nothing in the file or its name needs a swarm.
+    let is_documented = started.is_some() || context.instructed.contains(file);
+    !needs_swarm(file, summary) && (is_documented || reserves_gpu(&world.stack_text(file)))
 }
 
-/// Whether a service asks for a GPU in one of the ways that only Compose has.
+/// Whether a service in the YAML `text` asks for a GPU in a way that only Compose has, such as `runtime: nvidia`,
+/// `gpus: all` or `capabilities: [gpu]`.
 fn reserves_gpu(text: &str) -> bool {
     if !text.contains("gpu") && !text.contains("nvidia") {
         return false;
@@ -168,6 +181,7 @@ fn reserves_gpu(text: &str) -> bool {
     };
     text.lines().any(|line| {
         let line = split_lowercase_words(line.split('#').next().unwrap_or_default());
+        // The list of capabilities can also have `- gpu` on a line of its own.
         line.windows(2).any(is_request) || (line == ["gpu"] && text.contains("capabilities:"))
     })
 }

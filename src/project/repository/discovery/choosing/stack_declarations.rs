@@ -61,6 +61,7 @@ impl StackDeclarations {
                 own.push(Scope { root: tree.root.clone(), configuration, is_top });
             }
         }
+        // If two commits are compared, the settings of the work tree (`current`) complete those of both.
         let current = later.map_or_default(|it| it.current.clone());
         Ok(Self { own, later: later.map(|it| it.own.clone()), current })
     }
@@ -131,22 +132,25 @@ impl StackDeclarations {
         entries
     }
 
-    /// Adds the entries of the work tree whose stack files the commit `tree` has, and does not list itself.
+    /// Adds the `[[stacks]]` entries of the work tree (`current`) to the `entries` of a commit, whose files are in
+    /// `tree`. Settings only describe a deploy, so they also apply to commits from before they were written.
+    ///
+    /// An entry is added if the commit has all its stack files, and does not list the stack itself.
     fn add_current_entries(&self, entries: &mut Vec<DiscoveredStack>, tree: &Tree) {
-        // Environments can share their first file, so the last one identifies a stack.
         let listed: FxHashSet<String> =
             entries.iter().flat_map(|it| &it.stack.files).cloned().collect();
         let exists = |it: &String| tree.has(it) || tree.texts.size(&tree.path(it)).is_ok();
 
         for mut entry in self.expand(&self.current, tree) {
             let StackDefinition { files, env_files, .. } = &mut entry.stack;
+            // Environments can share their first file, so the last one identifies a stack.
             let Some(last) = files.last() else { continue };
             if listed.contains(last) || !files.iter().all(exists) {
                 continue;
             }
 
-            // If the commit lacks an env file, its variables are unknown. So they are with `discover = false`, which
-            // does not apply to the commit.
+            // The stack's variables are unknown if the commit lacks an env file, or with `discover = false`. The commit
+            // does not inherit that setting, so in both cases the entry gets `strict = false`, which has this effect.
             let has_unknown_variables = !env_files.iter().all(exists)
                 || self.current.iter().any(|it| it.is_complete_at(last));
             env_files.retain(exists);
@@ -154,6 +158,7 @@ impl StackDeclarations {
                 if has_unknown_variables {
                     deploy.strict = Some(false);
                 }
+                // Drop an inventory that the commit lacks. `nodes = ""` stays, since it means that there is none.
                 let is_absent = |it: &String| tree.texts.size(&folder.join(it)).is_err();
                 deploy.nodes.take_if(|it| !it.is_empty() && is_absent(it));
             }
@@ -220,14 +225,16 @@ impl StackDeclarations {
                 continue;
             };
             is_kept[index] = true;
-            // Some new keys apply to the earlier entry too. They say what supplies or edits the inputs, which is assumed to
-            // have happened before it was written down.
+            // Three keys also apply to the earlier entry if the later one adds them: `rewritten-by`, `strict = false`,
+            // and more `given-files`. They say what supplies or edits the inputs, which is assumed to have happened all
+            // along.
             if let Some(old) = &mut entries[index].facts.entry
                 && let Some(new) = entry.facts.entry
             {
                 old.deploy.rewritten_by =
                     old.deploy.rewritten_by.take().or(new.deploy.rewritten_by);
                 old.deploy.strict = old.deploy.strict.or(new.deploy.strict.filter(|it| !it));
+                // The later list is taken only if it has lost no file.
                 if old.deploy.given_files.iter().all(|it| new.deploy.given_files.contains(it)) {
                     old.deploy.given_files = new.deploy.given_files;
                 }
