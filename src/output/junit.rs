@@ -41,6 +41,7 @@ impl CaseNames {
     }
 }
 
+/// Writes the findings of `check` as a `JUnit` XML report, with a test suite for each file and secrets masked.
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     let stacks = report.masked_stacks();
     let suites = suites(report, &stacks);
@@ -54,6 +55,7 @@ pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Resul
         ("failures", &*count(failures)),
         ("errors", "0"),
     ]);
+    // `fit` replaces the characters that XML does not allow.
     root.write_inner_content(|writer| {
         suites.iter().try_for_each(|(name, it)| suite(writer, &fit(name), it))
     })?;
@@ -116,7 +118,13 @@ fn suite<W: io::Write>(writer: &mut Writer<W>, name: &str, suite: &Suite) -> io:
             write_finding_case(writer, name, &case_names.assign(stack, finding), stack, finding)?;
         }
         for (stack, silenced) in &suite.silenced {
-            skipped(writer, name, &case_names.assign(stack, &silenced.finding), stack, silenced)?;
+            write_skipped_case(
+                writer,
+                name,
+                &case_names.assign(stack, &silenced.finding),
+                stack,
+                silenced,
+            )?;
         }
         Ok(())
     })?;
@@ -162,7 +170,9 @@ fn write_finding_case<W: io::Write>(
     Ok(())
 }
 
-fn skipped<W: io::Write>(
+/// Writes the `testcase` element of a finding that an ignore comment silences. The test counts as skipped, with the
+/// reason from the comment.
+fn write_skipped_case<W: io::Write>(
     writer: &mut Writer<W>,
     file: &str,
     name: &str,

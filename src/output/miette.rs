@@ -125,21 +125,23 @@ fn label(text: Option<String>, span: Span) -> LabeledSpan {
     LabeledSpan::new_with_span(text, span.range())
 }
 
-/// Returns a file's text with secrets and control characters replaced. Byte offsets do not change.
+/// Returns the text of a file for miette to quote, with `*` in place of secrets and `?` in place of control characters.
+/// Line breaks and tabs stay, because they make up the layout.
 fn visible(stack: &StackDiagnostics, id: SourceId) -> Text {
     let source = stack.sources.get(id);
     let mut text = String::with_capacity(source.text.len());
     for (at, c) in source.text.char_indices() {
         let is_break = c == '\n' || source.text[at..].starts_with("\r\n");
-        let other = if is_break || c == '\t' {
+        let replacement = if is_break || c == '\t' {
             None
         } else if stack.is_hidden(Span::new(id, at, at + 1)) {
             Some("*")
         } else {
             escape::is_dangerous(c).then_some("?")
         };
-        match other {
-            Some(other) => text.push_str(&other.repeat(c.len_utf8())),
+        match replacement {
+            // One sign for each byte keeps the offsets of the spans valid.
+            Some(sign) => text.push_str(&sign.repeat(c.len_utf8())),
             None => text.push(c),
         }
     }

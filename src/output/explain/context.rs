@@ -110,10 +110,14 @@ impl Context {
     ) -> bool {
         let lines = input.lines(range);
         let before = &input.text[lines.start..range.start];
-        // `PREFIX` matches what can precede a message, such as "Error response from daemon: ".
-        let has_required_context = (!self.begins && self.with.is_empty())
+        let lines_have_any =
+            |texts: &[String]| texts.iter().any(|it| input.text[lines.clone()].contains(it));
+        // If an entry has both `begins` and `with`, either is enough. `PREFIX` matches what can precede a message, such
+        // as "Error response from daemon: ".
+        let needs_context = self.begins || !self.with.is_empty();
+        let has_required_context = !needs_context
             || (self.begins && PREFIX.as_ref().is_some_and(|it| it.is_match(before)))
-            || self.with.iter().any(|it| input.text[lines.clone()].contains(it));
+            || lines_have_any(&self.with);
         let is_version_below = |limit: &Vec<u32>| {
             words
                 .iter()
@@ -127,7 +131,7 @@ impl Context {
 
         has_required_context
             && !is_part_of_token
-            && !self.without.iter().any(|it| input.text[lines.clone()].contains(it))
+            && !lines_have_any(&self.without)
             && self.key.is_none_or(|it| it.fits(words))
             && self.below.as_ref().is_none_or(is_version_below)
     }

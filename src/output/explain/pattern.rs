@@ -135,7 +135,10 @@ impl MessagePattern {
     }
 }
 
-/// Matches all of `visible` with the start of a template that goes on after it. Returns the values that are complete.
+/// Checks whether `visible`, the start of an error that Docker has cut off, could be the known message `template`,
+/// which has placeholders such as `{name}`.
+///
+/// Returns the values of the placeholders that are complete before the cut, or `None` if the text does not fit.
 pub(super) fn match_start<'a>(template: &'a str, visible: &'a str) -> Option<Captures<'a>> {
     let mut captures = Vec::new();
     let (mut template, mut visible) = (template, visible);
@@ -148,18 +151,23 @@ pub(super) fn match_start<'a>(template: &'a str, visible: &'a str) -> Option<Cap
             return None;
         }
         literal_bytes += common;
+        // The cut is inside this literal text.
         if visible.len() < literal.len() {
             break;
         }
 
+        // Without another placeholder, the template ends before the cut, so it is not the message that was cut off.
         let (_, name, after) = next?;
         visible = &visible[common..];
+        // A value ends where the next literal starts, or at a character that it cannot have. If neither occurs, the cut
+        // is inside the value.
         let Some(end) = visible.find(|it| after.starts_with(it) || !can_contain(name, it)) else {
             break;
         };
         captures.push((name, &visible[..end]));
         (template, visible) = (after, &visible[end..]);
     }
+    // A very short start would fit too many messages.
     (literal_bytes >= MIN_START_BYTES).then_some(captures)
 }
 
@@ -206,8 +214,8 @@ pub(super) fn whole_value<'a>(words: &Captures<'a>, name: &str) -> Option<&'a st
     (!value.contains(CUT_OFF)).then_some(value)
 }
 
-/// Replaces the placeholders in `text` with captured values. Values inside a command are quoted for
-/// the shell.
+/// Fills the placeholders in the `text` of an explanation, such as `{name}`, with the `words` that were captured from
+/// the user's error message. Values inside a command are quoted for the shell, and very long ones are shortened.
 pub(super) fn fill(text: &str, words: &Captures) -> String {
     let mut filled = String::new();
     let mut rest = text;
@@ -216,10 +224,11 @@ pub(super) fn fill(text: &str, words: &Captures) -> String {
         // Keep a placeholder that has no captured value, such as a part of a Go template.
         let written = &rest[before.len()..rest.len() - after.len()];
         let word = words.iter().find(|(it, _)| *it == name).map_or(written, |(_, word)| *word);
+        // A capture can include the punctuation or the closing quote of the message around it.
         let plain = unquoted(word.trim_end_matches(['.', ',', ';']));
 
         match word.char_indices().nth(MAX_VALUE_CHARS) {
-            // Docker has cut the value off, so it names nothing.
+            // Docker has cut the value off, so write a word such as `NAME` for the user to fill in.
             _ if word.contains(CUT_OFF) => filled.push_str(&name.to_uppercase()),
             Some((end, _)) => filled.extend([&word[..end], "…"]),
             None if is_command(&filled) => filled.push_str(&shell::argument(plain)),

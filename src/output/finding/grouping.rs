@@ -64,16 +64,16 @@ pub(in crate::output) fn group<K: Hash + Eq, T>(
     groups.into_values().collect()
 }
 
-/// Makes one block of the findings with the same rule, severity and remedy. The first is shown in full, and names the
-/// others with their subjects. With `shows_all`, only the copies of one finding and the sides of one conflict are
-/// merged.
+/// Merges the findings that have the same rule, severity and remedy into one block, so that a report explains the
+/// remedy once. For example, ten services that need the same edit get one block.
 ///
-/// For example, ten services that need the same edit get one block. The `key` of a block decides its group. The two
-/// maps redirect a block to the key of an earlier one that it must join although their remedies differ.
+/// With `shows_all`, only the copies of one finding and the sides of one conflict are merged.
 pub(crate) fn group_by_remedy(
     blocks: impl Iterator<Item = FindingBlock>,
     shows_all: bool,
 ) -> Vec<FindingBlock> {
+    // Blocks with the same `key` are merged. These maps give a block the key of an earlier one that it must join
+    // although their remedies differ.
     let mut conflict_keys = FxHashMap::default();
     let mut keys_by_text = FxHashMap::default();
     let keyed = blocks.map(|block| {
@@ -82,7 +82,8 @@ pub(crate) fn group_by_remedy(
         let unique_part = (shows_all || block.rule.is_none())
             .then(|| (block.message.clone(), block.locations.clone()));
         let can_share = unique_part.is_none();
-        // One command removes services only if they are of one stack, and the same notes about their data apply.
+        // Services that are left running get a single command to remove them all. They can only share it if they are of
+        // one stack, and have the same notes about their data.
         let removal = orphans::name(block.rule, &block.names)
             .map(|_| (block.stacks.clone(), block.notes.clone()));
         let remedy = Remedy::new(block.rule, block.severity, &block.help);
@@ -101,30 +102,39 @@ pub(crate) fn group_by_remedy(
         (key, block)
     });
 
-    let groups = group(keyed).into_iter().map(|(mut first, mut rest)| {
-        let stacks = first.stacks.iter().chain(rest.iter().flat_map(|it| &it.stacks));
-        first.stacks = stacks.cloned().collect::<IndexSet<_>>().into_iter().collect();
-
-        let inventories = first.inventory.iter().chain(rest.iter().flat_map(|it| &it.inventory));
-        first.inventory = InventoryNote::joined(inventories);
-
-        // Stacks that share a file have copies of its findings.
-        let identity =
-            |it: &FindingBlock| (it.locations.clone(), it.services.clone(), it.message.clone());
-        let copies: Vec<_> = rest.iter().filter(|it| it.message == first.message).collect();
-        for (index, help) in first.help.iter_mut().enumerate() {
-            let others: Vec<_> =
-                copies.iter().filter_map(|it| it.help.get(index).cloned()).collect();
-            help.add_commands_for_swarms_of(&others);
-        }
-        let mut seen = FxHashSet::from_iter([identity(&first)]);
-        rest.retain(|it| seen.insert(identity(it)));
-        first.name_others(rest.into_iter(), shows_all, OtherLabels::Messages);
-        first
-    });
+    let groups = group(keyed).into_iter().map(|(first, rest)| merge_group(first, rest, shows_all));
     let mut blocks: Vec<_> = groups.collect();
     name_inventories_once(&mut blocks, shows_all);
     blocks
+}
+
+/// Turns findings with the same remedy into one block. The `first` is shown in full, gains the stacks and inventories
+/// of the `rest`, and names those findings too.
+fn merge_group(
+    mut first: FindingBlock,
+    mut rest: Vec<FindingBlock>,
+    shows_all: bool,
+) -> FindingBlock {
+    let stacks = first.stacks.iter().chain(rest.iter().flat_map(|it| &it.stacks));
+    first.stacks = stacks.cloned().collect::<IndexSet<_>>().into_iter().collect();
+
+    let inventories = first.inventory.iter().chain(rest.iter().flat_map(|it| &it.inventory));
+    first.inventory = InventoryNote::joined(inventories);
+
+    // The same finding on another swarm needs its own command, as with `--context staging`, so the help gains that.
+    let copies: Vec<_> = rest.iter().filter(|it| it.message == first.message).collect();
+    for (index, help) in first.help.iter_mut().enumerate() {
+        let others: Vec<_> = copies.iter().filter_map(|it| it.help.get(index).cloned()).collect();
+        help.add_commands_for_swarms_of(&others);
+    }
+
+    // Stacks that share a file have copies of its findings, which are named only once.
+    let identity =
+        |it: &FindingBlock| (it.locations.clone(), it.services.clone(), it.message.clone());
+    let mut seen = FxHashSet::from_iter([identity(&first)]);
+    rest.retain(|it| seen.insert(identity(it)));
+    first.name_others(rest.into_iter(), shows_all, OtherLabels::Messages);
+    first
 }
 
 /// Merges the notes that say which inventories (such as `nodes.yml`) the findings rest on, so that a report prints only
@@ -192,7 +202,6 @@ impl FindingBlock {
             let subject = self.subject_of(&other, labels);
             Some(OtherPlace { location: other.locations.into_iter().next()?, subject })
         });
-        // Remove the duplicates, and keep the order.
         self.others = places.collect::<IndexSet<_>>().into_iter().collect();
         self.omitted_others += all - named;
     }
@@ -206,11 +215,13 @@ impl FindingBlock {
         // The message without the names of its service and its value.
         let statement = |block: &Self| block.names.removed_from(&block.message);
         let is_same_conflict = other.conflict.is_some() && other.conflict == self.conflict;
+        // The value, key or service in which the other finding differs from this one.
         let name = other.names.difference_from(&self.names, &other.message);
 
-        // On the same line, the name of the same service would only repeat this finding.
+        // Two different findings about one service can be on the same line. The line and the name would then only seem
+        // to repeat this finding.
         let line = |block: &Self| block.locations.first().map(|it| (it.path.clone(), it.line));
-        let is_lookalike = line(self) == line(other)
+        let is_name_ambiguous = line(self) == line(other)
             && name == self.names.subject
             && self.message != other.message;
         // The rule declares that its findings only need a name to tell them apart.
@@ -220,9 +231,10 @@ impl FindingBlock {
             || self.message == other.message
             || statement(self) == statement(other);
         match labels {
-            _ if says_same && !is_lookalike => name,
+            _ if says_same && !is_name_ambiguous => name,
             OtherLabels::Messages => Some(other.message.clone()),
             OtherLabels::Names => {
+                // Prefer a port or a quoted name that only the other message has.
                 let service = || other.names.subject.clone();
                 distinguishing_name(&other.message, &self.message).or_else(service).or(name)
             }

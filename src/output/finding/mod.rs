@@ -213,7 +213,8 @@ impl FindingBlock {
         context
     }
 
-    /// Returns the notes, the help, the ignore comments, and then the other findings.
+    /// Returns the lines that are printed below a finding, in order: `note:`, `help:` for each possible remedy
+    /// including an ignore comment, and `also:` for other findings with the same remedy.
     pub(crate) fn remarks(&self) -> Vec<RemarkLine> {
         let notes = self.notes.iter().chain(&self.pinned_notes).cloned();
         let inventory = self.inventory.iter().map(ToString::to_string);
@@ -223,8 +224,10 @@ impl FindingBlock {
         for alternative in Help::alternatives(self.help.iter().chain(&ignore_help)) {
             let HelpAlternative { line, steps, snippets, further_clauses } = alternative;
             remarks.push(RemarkLine { label: "help", text: line, steps, commands: snippets });
+            // The clauses that would make the help too long follow it as notes.
             remarks.extend(further_clauses.iter().map(|it| RemarkLine::note(step_as_note(it))));
         }
+        // To save room, as for a password, all notes become the sentences of one.
         if self.note_layout == NoteLayout::Joined {
             let notes = remarks.extract_if(.., |it| it.label == NOTE).map(|it| it.text);
             if let Some(text) = notes.reduce(|all, it| format!("{all} {it}")) {

@@ -93,7 +93,8 @@ impl FindingFrame {
         self.margin + "--> ".len()
     }
 
-    /// Writes the location line of the compact form.
+    /// Writes the line that says where a finding is, if it is printed without source lines. The line has the `list` of
+    /// locations after `-->`, a `context` such as ` (service web)`, and the rule ID.
     fn locations(
         self,
         list: &str,

@@ -92,7 +92,7 @@ fn write_line(text: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<
 /// Writes the "Not checked" table. Each row has a subject, such as `external network proxy`, and says how to get it
 /// checked. A subject that is too long for the first column gets a line of its own.
 fn write_table(topics: &[GapTopic], width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
-    // The first column and its margins may take three fifths of the width.
+    // Leave at least two fifths of the width for the explanations.
     let room = (width * 3 / 5).saturating_sub(2 * MARGIN);
     let subjects: Vec<_> = topics.iter().map(|it| it.subject_within(room)).collect();
     let longest = subjects.iter().flatten().map(|it| it.chars().count()).max().unwrap_or(MARGIN);

@@ -87,8 +87,9 @@ fn place(kind: GapKind) -> Place {
 /// Returns the one sentence in which `check` says what it did not check, such as "Not checked: your swarm's external
 /// secrets (use --live) and 3 more inputs (use -v)."
 ///
-/// It takes the files that could not be read from `gaps`, and all else from `limits`, which a hook leaves empty. What
-/// most repositories have, such as variables with unknown values, is only counted.
+/// It takes the files that could not be read from `gaps`, and all else from `limits`. The caller leaves `limits` empty
+/// if it only checks a change, as a Git hook does. What most repositories have, such as variables with unknown values,
+/// is only counted.
 pub(in crate::output) fn summary(gaps: &Gaps, limits: &Gaps) -> Option<String> {
     let (mut phrases, unnamed) = unread_phrases(gaps, Phrasing::Full);
 

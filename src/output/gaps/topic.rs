@@ -145,14 +145,18 @@ impl GapTopic<'_> {
         format!("{} ({})", self.subject(NAMED), self.explanation())
     }
 
-    /// Returns a phrase such as `stack.yml.j2 (written as a template)`, for inputs that could not be read.
+    /// Returns a phrase such as `stack.yml.j2 (written as a template)`, for inputs that could not be read. `check` uses
+    /// the `Full` phrasing, and the reports with tables use the `Brief` one.
     pub(super) fn with_cause(&self, phrasing: Phrasing) -> String {
         let names: Vec<_> = self.gaps.iter().map(|it| escape_control_chars(&it.name)).collect();
+        // A skipped or missing stack file can hide a whole stack, so `check` names several. Other inputs are counted
+        // after the first.
         let may_be_stack =
             self.kind == GapKind::SkippedFiles || self.has_cause(Gap::DEPLOYED_FILE_NOT_FOUND);
         let most = if may_be_stack && phrasing == Phrasing::Full { NAMED } else { 1 };
         let names = join_at_most(&names, most, "and");
         let reason = escape_control_chars(self.reason.as_deref().unwrap_or(self.kind.remedy()));
+        // `Files` are env files and the files of configs and secrets. Without another reason, they were not found.
         let is_missing_file = self
             .reason
             .as_deref()
@@ -179,15 +183,15 @@ impl GapTopic<'_> {
         }
     }
 
-    /// Returns a phrase such as "the placeholders in stack.yml", for files that were read although something in them
-    /// stays unknown. After "Not checked", their `names` alone would suggest that they were not read at all.
+    /// Returns a phrase such as "the placeholders in stack.yml", if only a part of the inputs with these `names` stays
+    /// unknown. After "Not checked", the names alone would suggest that they were not read at all.
     ///
     /// Returns `None` for any other cause.
     fn as_unread_part(&self, names: &str) -> Option<String> {
         // The most important input stands for all.
         let gap = self.gaps[0];
         Some(match gap.cause.as_deref()? {
-            // Here, the names are the lines of the deploy commands.
+            // The names are the locations of deploy commands, which were read although their files are missing.
             Gap::DEPLOYED_FILE_NOT_FOUND if self.gaps.len() == 1 => {
                 format!("a stack file that was not found (deployed by {names})")
             }

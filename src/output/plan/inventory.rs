@@ -31,8 +31,9 @@ pub(crate) fn write_nodes(
     out: &mut dyn WriteColor,
 ) -> io::Result<()> {
     let page = &mut TerminalPage::new(out, width);
+    let needs_attention = false;
     page.verdict(
-        StatusSymbol::from(DeployStatus::of_survey(false)),
+        StatusSymbol::from(DeployStatus::of_survey(needs_attention)),
         &format!("{name}: no problems found"),
     )?;
     if cluster.nodes.is_empty() {
@@ -47,6 +48,7 @@ pub(crate) fn write_nodes(
     }
 
     let mut remarks = Vec::from_iter(wording::quorum(&Quorum::of(cluster)));
+    // "No problems" must not suggest that the firewall is open enough, which depends on the stacks.
     if cluster.nodes.iter().any(|it| it.firewall.is_some()) {
         remarks.push("Not checked: the ports that stacks need (run `swarm-plan ports`)".to_owned());
     }
@@ -56,6 +58,7 @@ pub(crate) fn write_nodes(
     remarks.iter().try_for_each(|it| page.line(0, it))
 }
 
+/// Returns the table of the first nodes of an inventory. It has a column for zones only if some node has one.
 fn table(cluster: &Cluster) -> ColumnTable {
     let has_zones = cluster.nodes.iter().any(|it| it.zone.is_some());
     let mut heads = vec!["NODE", "ROLE", "AVAILABILITY"];
@@ -63,6 +66,7 @@ fn table(cluster: &Cluster) -> ColumnTable {
     let cpus_at = heads.len();
     heads.extend(["CPUS", "MEMORY", "LABELS"]);
 
+    // The number of CPUs is aligned to the right.
     let mut table = ColumnTable::new(&heads, &[cpus_at]);
     for node in cluster.nodes.iter().take(MOST) {
         let role = if node.role.value == Role::Manager { "manager" } else { "worker" };

@@ -36,8 +36,10 @@ pub(super) fn masked_parts(value: &str) -> Option<String> {
     Some(without_ends(&parts, start, end))
 }
 
-/// Splits a value into its separators and the text between them. `${TAG:-1}` stays whole. Returns `None` for a value
-/// with spaces, which is compared word by word.
+/// Splits a long value, such as a URL, into the parts at which a report may shorten it: its separators and the texts
+/// between them. `db:5432/shop` becomes `db`, `:`, `5432`, `/` and `shop`, but `${TAG:-1}` stays whole.
+///
+/// Returns `None` for a value with spaces, which is compared word by word.
 fn parts(value: &str) -> Option<Vec<&str>> {
     let mut parts = Vec::new();
     let (mut start, mut depth) = (0, 0_usize);

@@ -215,12 +215,14 @@ impl Slot<'_> {
         }
     }
 
-    /// Describes a value that is replaced by another. Both are masked, so they can look the same.
+    /// Returns the lines of the report for a setting whose value changes from `old` to `new`.
     ///
     /// The layout depends on the size. Short values share a line, as in `postgres:16 → 17`, and longer ones get a `-`
-    /// and a `+` line. Scripts are compared line by line, and very long values word by word.
+    /// and a `+` line. Values with several lines are compared line by line, and very long ones word by word.
     fn replaced(self, old: &str, new: &str) -> Vec<EditLine> {
         let [old, new] = [old, new].map(|it| with_short_masks(&with_short_digests(it)));
+        // Both values are masked, so they look the same if only a secret has changed. Of a long value, show the part
+        // that has the masks.
         if old == new {
             let new = self.masked_if_script(&new);
             let excerpt =
@@ -256,7 +258,10 @@ impl Slot<'_> {
         }
     }
 
-    /// Returns the lines that a script loses, gains or indents otherwise. They are masked by their secret words.
+    /// Compares two versions of a command with several lines, such as the script after `sh -c`. Returns a line of the
+    /// report for each line that is removed, added, edited or indented differently.
+    ///
+    /// The lines are compared as they are `written`, but printed as `shown`, in which secrets are masked.
     fn script(self, old: &str, new: &str) -> Vec<EditLine> {
         let [old, new] = [old, new].map(ScriptLine::all);
         let [old_code, new_code] =
@@ -281,6 +286,7 @@ impl Slot<'_> {
                 }
             }
         }
+        // Empty lines and trailing spaces are not compared, so the edit must be in those.
         if lines.is_empty() {
             lines.push(self.line(Mark::Changed, ONLY_WHITESPACE));
         }

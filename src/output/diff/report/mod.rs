@@ -175,11 +175,11 @@ impl ComparedChange {
 }
 
 impl<'a> DiffReport<'a> {
-    /// Arranges the compared stacks into a report, and words the `verdict`, which is already decided.
+    /// Arranges the compared stacks into the report of `diff`, and words the `verdict`, which is already decided.
     ///
-    /// Most problems become finding blocks. Two kinds become closing sentences instead: "doubts", which are changes
-    /// whose effect is not known, such as an edit of a script that could not be followed, and failures that only the
-    /// simulation shows.
+    /// Most problems become finding blocks. Three kinds become closing sentences instead: failures that only the
+    /// simulation shows, old errors that have nothing to do with the edits, and "doubts". Those are changes whose
+    /// effect is not known, such as an edit of a script that could not be followed.
     pub(crate) fn new(
         change: &'a ComparedChange,
         verdict: &'a Verdict,
@@ -200,8 +200,8 @@ impl<'a> DiffReport<'a> {
         let counted = counted_findings(&shown, policy);
         let mut findings: Vec<_> = counted.iter().map(|it| it.weight).collect();
         findings.extend(change.listed_elsewhere.iter().map(|it| it.weight));
+        // Beside a changed stack, a file that seems to be for Compose is only `mentioned` in a closing sentence.
         let (main_stacks, mentioned) = undeployed::set_aside(stacks);
-        // Collect the numbers that the last line mentions.
         let counts = verdict::Counts {
             stacks: &main_stacks,
             orphans: counted.iter().filter(|it| it.is_orphaned_service()).count(),
@@ -209,6 +209,7 @@ impl<'a> DiffReport<'a> {
             troubles: change.troubles.len(),
             has_unchecked_stacks: change.gaps.has_stacks_beyond_limit(),
             doubts: &doubts,
+            // A CI job has a `--fail-on` level even if the user sets none, so the verdict need not name `error`.
             names_threshold: !options.is_of_job,
         };
         let ending = verdict::ending(verdict, &counts);
@@ -322,6 +323,7 @@ fn counted_findings<'a>(
     shown: &[(&str, &'a ShownProblem)],
     policy: ExitPolicy,
 ) -> Vec<&'a ShownProblem> {
+    // Two problems are the same if their `key`, `subject` and `message` are equal.
     let mut seen = IndexSet::new();
     let mut counted = Vec::new();
     for &(_, problem) in shown {
@@ -406,6 +408,8 @@ fn to_finding_blocks(
     });
 
     let mut blocks = group_by_remedy(blocks, shows_all);
+    // Many reports have several blocks about plain-text passwords, whose alternative remedies would crowd out all other
+    // findings.
     if !shows_all {
         let is_password =
             |problem: &ShownProblem| problem.finding.iter().any(|it| it.password().is_some());
@@ -418,8 +422,8 @@ fn to_finding_blocks(
     drop_repeated_notes(&mut blocks);
     old_rejection::suggest_listing(&mut blocks, stacks);
 
-    // If several stacks share the file of a finding and only some of them have it, the block names those. It also
-    // names them if they are too many for the verdict.
+    // The location of a finding normally tells which stacks have it. It does not if some stacks that use the file are
+    // spared, or if the stacks outnumber both the locations and the names that fit in the verdict (`NAMED`).
     for block in &mut blocks {
         let uses_file = |stack: &&ComparedStack| {
             block.locations.iter().any(|it| stack.about.files.contains(&it.path))

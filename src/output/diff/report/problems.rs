@@ -133,12 +133,12 @@ pub(super) fn of_comparison(
 
     let rejected = changes().filter(|(it, _)| it.outcome == Outcome::Fails || it.may_fail());
     // The rejected changes that no finding reports. They are only listed if the verdict has a failure to explain.
-    let mut unexplained = Vec::new();
+    let mut unreported = Vec::new();
     // Skip a secret or config that is only in doubt because its content is unavailable.
     for (change, shown) in rejected.filter(|(it, _)| !it.is_unread()) {
         match problem_reporting_rejection(&mut problems, change, shown) {
             Some(problem) => add_advice(problem, shown),
-            None => unexplained.push((change, shown)),
+            None => unreported.push((change, shown)),
         }
     }
 
@@ -148,10 +148,7 @@ pub(super) fn of_comparison(
         let blocks = if weight.effect() == ProblemEffect::Breaks {
             Vec::from_iter(failure_of_plan(reviewed, weight, mask))
         } else {
-            unexplained
-                .into_iter()
-                .map(|(change, shown)| rejection(change, shown, weight))
-                .collect()
+            unreported.into_iter().map(|(change, shown)| rejection(change, shown, weight)).collect()
         };
         // Even without a known reason, the failure needs a problem, because the verdict follows from this list.
         if blocks.is_empty() {

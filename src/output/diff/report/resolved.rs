@@ -24,11 +24,8 @@ pub(super) fn key_and_item<'a>(field: &'a FieldChangeJson) -> (&'a str, Option<&
     }
 }
 
-/// Returns the edit lines for a changed field of a spec, in the syntax of a stack file.
-///
-/// A field has a `key` such as `environment`, and may have an `item` below it, such as `DEBUG`.
-///
-/// A `Slot` formats the lines for a key, and repeats its `prefix`, such as `DEBUG=`, before each value.
+/// Returns the edit lines for a changed field of a spec, in the syntax of a stack file. Each records whether a part of
+/// its values is masked.
 pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
     let mut lines = formatted(field);
     for line in &mut lines {
@@ -37,6 +34,11 @@ pub(super) fn lines(field: &FieldChangeJson) -> Vec<EditLine> {
     lines
 }
 
+/// Lays out the old and the new value of a changed field of a spec as lines of the report, such as
+/// `~ environment: DEBUG=0 → 1`.
+///
+/// A field has a `key` such as `environment`, and may have an `item` below it, such as `DEBUG`. A `Slot` formats the
+/// lines for a key, and puts its `prefix`, such as `DEBUG=`, before the values.
 fn formatted(field: &FieldChangeJson) -> Vec<EditLine> {
     let (key, item) = key_and_item(field);
     let [old, new] =
@@ -68,7 +70,8 @@ fn formatted(field: &FieldChangeJson) -> Vec<EditLine> {
         return without_prefix.edit(Some(without_digest(old)), Some(without_digest(new)));
     }
 
-    // Variables, labels and options are written as `NAME=value`, and other items as `name: value`.
+    // Variables, labels and options are written as `NAME=value`, and other items as `name: value`. The entries of
+    // `networks` have names too, but they hold settings such as aliases instead of a value.
     let is_assignment = (has_named_entries(key) && key != "networks") || key.ends_with(".options");
     let prefix = match item {
         Some(item) if is_assignment => format!("{item}="),

@@ -342,15 +342,17 @@ impl RowBuilder<'_> {
         Some(row)
     }
 
-    /// Says whether each config or secret that replaces another in the `edits` of a service has a new content. Docker
-    /// forces a new name on a changed one, so the name alone says little.
+    /// Adds remarks such as "new content in site.ini" to the `edits` of a service that gets one config or secret in
+    /// place of another, and appends the changed lines of a config.
+    ///
+    /// Docker forces a new name on an object whose content changes, so an edit such as `site_v1 → site_v2` says little.
     fn add_content_remarks(&self, change: &Change, edits: &mut Vec<EditLine>) {
         let mask = self.writer.mask;
         let all = self.replaced_contents.iter();
         for replaced in
             all.filter(|it| change.object == Object::Service && it.service == change.name)
         {
-            let names_it = |line: &EditLine| {
+            let names_new_object = |line: &EditLine| {
                 let text = line.text();
                 let mut words = text.split(|it: char| !it.is_alphanumeric() && !"_-.".contains(it));
                 words.any(|word| replaced.names.iter().any(|it| it == word))
@@ -360,9 +362,10 @@ impl RowBuilder<'_> {
                 line.key == replaced.section
                     && matches!(&line.kind, LineKind::Renewal { target } if *target == replaced.target)
             };
+            // The remarks belong on the line that brings in the new object.
             let mut added = edits.iter_mut().filter(|it| it.mark != Mark::Removed);
-            if let Some(line) =
-                added.find(|it| is_renewal(it) || (it.key == replaced.section && names_it(it)))
+            if let Some(line) = added
+                .find(|it| is_renewal(it) || (it.key == replaced.section && names_new_object(it)))
             {
                 if !is_renewal(line) {
                     line.remarks.push(mask.redact(&replaced.remark));
@@ -480,9 +483,13 @@ impl RowBuilder<'_> {
         })
     }
 
-    /// Adds the edits that make no difference to our specs, but might make one to the deploy.
+    /// Adds the edits of the stack files that make no difference to our specs, but might make one to the real deploy.
+    ///
+    /// Some matter only if a variable is set, as from `web:1` to `web:${TAG:-1}`. The others are in lines that we
+    /// cannot interpret, such as `{% if prod %}` in a template.
     fn add_unshown_edits(&self, rows: &mut Vec<Row>) {
         let mask = self.writer.mask;
+        // Collect the variables by service, so that one row can say "might restart if `A` or `B` is set".
         let mut variables: IndexMap<&str, IndexSet<String>> = IndexMap::new();
         for unshown in self.reviewed.review.unshown_edits() {
             match &unshown.edit.keys[..] {
@@ -497,6 +504,7 @@ impl RowBuilder<'_> {
         }
 
         for (service, names) in variables {
+            // A service that has a row keeps the effect that is already known.
             if !rows.iter().any(|it| it.is_of_service(service)) {
                 let edits = self.writer.as_written("services", service);
                 let effect = RowEffect::if_variables_are_set(
@@ -544,13 +552,14 @@ impl RowBuilder<'_> {
     /// Traefik route.
     fn add_routes(&self, rows: &mut [Row], routes: &[RouteChange]) {
         for route in routes {
+            // `cause` is the service whose edit changes the route.
             let Some(cause) = route.cause.as_ref().map(ServiceId::full_name) else { continue };
             let key = self.namespace().strip(&cause);
             let Some(row) = rows.iter_mut().find(|it| it.is_of_service(key)) else { continue };
 
             let host = route.address.split(['/', ' ']).next().unwrap_or_default();
-            // An edit such as a new `Host` label already shows the route. The lines that this loop adds are no such
-            // edits.
+            // A line would be redundant if an edit, such as a new `Host` label, already shows the host. The `route`
+            // lines that this loop adds don't count, because one host can have several routes.
             let is_in_edit = !host.is_empty()
                 && row.edits.iter().any(|it| it.key != "route" && it.text().contains(host));
             match route.change {

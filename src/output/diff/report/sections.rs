@@ -139,6 +139,8 @@ fn heading(stacks: &[&ComparedStack], all: &[&ComparedStack], shows_all: bool) -
         return format!("{} ({} deploys of {file})", first.name, stacks.len());
     }
 
+    // A qualifier tells deploys of one name apart, and can also be a file or a command. Only plain words such as
+    // `staging` are joined, because `shop (a.yml and b.yml)` would suggest that the files are merged.
     let is_environment = |stack: &&ComparedStack| {
         stack
             .qualifier
@@ -151,6 +153,7 @@ fn heading(stacks: &[&ComparedStack], all: &[&ComparedStack], shows_all: bool) -
 
     let mut by_files: IndexMap<_, IndexSet<_>> = IndexMap::new();
     for stack in stacks {
+        // Without files to tell it apart, a stack needs its whole label, such as `shop (production)`.
         let name = if stack.about.files.is_empty() { &stack.label } else { &stack.about.name };
         by_files.entry(files_of(stack, stacks, all)).or_default().insert(name);
     }
@@ -160,6 +163,7 @@ fn heading(stacks: &[&ComparedStack], all: &[&ComparedStack], shows_all: bool) -
     });
 
     let mut headings: Vec<_> = headings.collect();
+    // Counting a single further heading would be no shorter than printing it.
     if !shows_all && headings.len() > MAX_HEADINGS + 1 {
         let others = headings.split_off(MAX_HEADINGS).len();
         headings.push(format!("and {} with the same changes", format_count(others, "more stack")));
@@ -284,6 +288,7 @@ impl<'a> RowFolder<'a> {
         }
 
         self.printed.entry(&row.edits).or_insert((&row.names[0], stack));
+        // Omitting a single edit would only replace it with the line that counts it.
         if row.edits.len() <= MAX_EDITS + 1 {
             return (row.edits.clone(), None);
         }

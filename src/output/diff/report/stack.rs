@@ -435,11 +435,16 @@ impl ComparedStack {
         });
     }
 
-    /// Shows the placeholders in its rows and sentences as the stack file has them.
+    /// Puts the placeholders of a template back into the rows, notes and service names of this stack.
+    ///
+    /// The analysis knows `{{ site.domain }}` by a stand-in such as `${site_domain}`, which the user would not
+    /// recognize. What is restored comes from the stack file, so each text is masked again.
     fn restore_placeholders(&mut self, stand_ins: &StandIns, mask: &Mask) {
         if stand_ins.is_empty() {
             return;
         }
+        // A stand-in can also be an ordinary word of our sentences. So service names are looked up whole, the values of
+        // edits are rewritten as values, and only the remaining `texts` are treated as prose.
         let mut texts: Vec<&mut String> = self.notes.iter_mut().collect();
         let mut service_names = Vec::new();
         for ReleaseVariable { name, service, .. } in &mut self.possible_releases {
@@ -539,6 +544,7 @@ fn new_needs(
     let new_variables = review.new_variables();
     let mut needs = Gaps::default();
     for (kind, gap) in review.gaps().each().filter(|(kind, _)| needs::KINDS.contains(kind)) {
+        // A Git revision has gaps of its own, which show whether it already had this key.
         let is_new_key =
             matches!(review.old_side(), OldSideKind::Revision { gaps } if !gaps.has(kind, gap));
         match external_objects.get(&(kind, gap.name.clone())) {

@@ -35,6 +35,9 @@ impl ComparedStack {
     ///
     /// Such a file may be an override that is only valid together with others, so its problems are dropped and don't
     /// affect the verdict. If the edit makes Docker reject the file, a note says so.
+    ///
+    /// `likelihood` says whether the file might still be deployed. If that is `Unlikely`, as for a Compose file, the
+    /// report may name the file without printing its rows.
     pub(crate) fn into_hypothetical(self, likelihood: DeployLikelihood) -> Self {
         let Self { about, label, mut rows, problems, .. } = self;
         let rejections = problems.iter().filter_map(|it| it.finding.as_ref());

@@ -22,7 +22,10 @@ use crate::review::text::join_at_most;
 /// The most services, and the most variables, that a caveat names.
 const MAX_NAMES: usize = 3;
 
-/// Adds the services that restart because they use the commit or the clock to the `rows` of a changed stack.
+/// Adds to the `rows` of a changed stack the services that restart on every deploy, because a variable has a `fresh`
+/// value each time, as in `image: app:${TAG}` where `TAG` is the commit or the time.
+///
+/// Both sides of a comparison get the same value, so the specs don't show these restarts.
 pub(super) fn add_fresh_restarts(
     rows: &mut Vec<Row>,
     variables: &BTreeSet<ReleaseVariable>,
@@ -31,6 +34,7 @@ pub(super) fn add_fresh_restarts(
 ) {
     for variable in variables {
         let Some(fresh) = variable.fresh else { continue };
+        // There is nothing to add if, for example, the service already restarts or has no tasks.
         if !adds_restart(variable, rows, reviewed) {
             continue;
         }
@@ -39,10 +43,13 @@ pub(super) fn add_fresh_restarts(
         let cause = routine::cause(&mask.redact(&variable.name), fresh);
         let effect = restart.followed_by(",").because(&cause);
         match rows.iter_mut().find(|it| it.is_of_service(&variable.service)) {
+            // A new number of replicas is still news, whereas the restart supersedes an effect such as "will be
+            // updated".
             Some(row) if row.effect.kind == EffectKind::Scales => {
                 row.effect = RowEffect::both(&row.effect, &effect);
             }
             Some(row) => row.effect = effect,
+            // Nothing else happens to this service. Mark its row as routine, so that such rows can be folded into one.
             None => {
                 let is_named = variable.is_of_database_or_job;
                 rows.push(Row {
@@ -74,8 +81,11 @@ pub(super) fn possible_releases(
         .collect()
 }
 
-/// Returns the one line of a report about the images that can change without an edit of the `stacks`. It leaves out the
-/// rebuilt images if the verdict names them.
+/// Returns the closing paragraph about services that can restart although the `stacks` show no edit for them, such as
+/// "If TAG has changed, web will restart."
+///
+/// It has up to three sentences: about variables that are `fresh` in every deploy, such as the commit, about variables
+/// that may have changed, and about images whose source was edited. The last is left out if the verdict has it.
 pub(super) fn image_caveat(
     stacks: &[ComparedStack],
     are_rebuilt_in_verdict: bool,
@@ -87,13 +97,15 @@ pub(super) fn image_caveat(
         format!("If {images} rebuilt, {names} will restart.")
     });
 
-    // Without the row of a service, the verdict promises that none will restart.
     let effects = || stacks.iter().flat_map(ComparedStack::service_effects);
     let has_service_row = effects().next().is_some();
+    // The kinds are ordered with the worst first, so this covers a restart and all that is worse.
     let promises_restart = !view.shows_all() && effects().any(|it| it <= EffectKind::Restarts);
 
     let (mut routine, mut possible) = (Vec::new(), Vec::new());
     for stack in stacks {
+        // If no service has a row, the verdict promises that none will restart, so every exception matters. Otherwise,
+        // only `-v` shows the variables that have nothing to do with the change.
         let all = stack.possible_releases.iter();
         let shown =
             all.filter(|it| view.shows_all() || !has_service_row || concerns_change(it, stack));
@@ -173,7 +185,10 @@ pub(super) fn keeps_tasks(rows: &[Row], service: &str) -> bool {
     rows.iter().filter(|it| it.is_of_service(service)).all(|it| it.effect.kind.keeps_tasks())
 }
 
-/// Returns the sentence for a change that adds reservations or constraints, or tasks that have them, if the nodes are not known.
+/// Returns the caveat that placement was not checked, if the nodes are unknown and the change could leave tasks without
+/// a node.
+///
+/// That is possible if it adds or edits a constraint or a reservation, or adds tasks to a service that has one.
 pub(super) fn placement_caveat(
     rows: &[Row],
     reviewed: &ReviewedComparison,
@@ -194,7 +209,8 @@ pub(super) fn placement_caveat(
                 || change.fields.iter().any(|it| it.new.is_some() && is_requirement(&it.path)))
     };
 
-    // If Docker rejects the old files, the specs can differ where nothing was edited.
+    // If Docker rejects the old files, the specs can differ where nothing was edited. Then the `rows` must confirm the
+    // change, with a new service or an edit under `deploy`.
     let has_reliable_specs = reviewed.review.old_specs() == OldSpecs::Exact;
     let may_add_requirement = |row: &Row| {
         row.effect.kind == EffectKind::Created
@@ -206,6 +222,7 @@ pub(super) fn placement_caveat(
 
     let lacks_nodes = reviewed.plan.is_none()
         && reviewed.review.gaps().each().any(|(kind, _)| kind == GapKind::Placement);
+    // Placement does not matter until Docker accepts the deploy.
     (lacks_nodes && !reviewed.might_be_rejected() && reviewed.diff.changes().any(adds_requirement))
         .then_some("Not checked: placement on your nodes (use --nodes or --live).")
 }

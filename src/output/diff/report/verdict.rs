@@ -47,7 +47,8 @@ pub(super) struct Ending {
     pub says_no_changes: bool,
 }
 
-/// Words a verdict. If the command fails for a problem, it starts with the reason.
+/// Words the last line of the report of `diff`, such as "1 warning; 3 services will restart". It has the most important
+/// clauses that fit, and always says if an option such as `--exit-code` makes the command fail.
 pub(super) fn ending(verdict: &Verdict, counts: &Counts) -> Ending {
     let objection = match verdict.reason() {
         Some(FailureReason::Objection(Objection::Changes)) => Some("this fails with --exit-code"),
@@ -59,34 +60,10 @@ pub(super) fn ending(verdict: &Verdict, counts: &Counts) -> Ending {
     let room = MAX_CLAUSES - usize::from(objection.is_some());
     let mut clauses = clauses(verdict, counts);
     clauses.truncate(room);
+    let repair = announce_repair(&mut clauses, room, verdict, counts);
 
-    // A repair is no news if the same stack fails for another reason.
-    let fixed: Vec<_> =
-        counts.stacks.iter().filter(|it| it.is_fixed && it.state != StackState::Fails).collect();
-    let mut still_rejected = counts.stacks.iter().filter(|it| it.is_still_rejected());
-    let partial_repair = still_rejected.find_map(|it| it.fixed_error.as_ref());
-    let mut repair = partial_repair.map(|it| format!("This change fixes another error: {it}."));
-    if let Some(first) = fixed.first() {
-        let names = counts.stack_names(&fixed.iter().map(|it| &it.label).collect::<Vec<_>>());
-        let news = format!("Docker no longer rejects {names}");
-        repair = first.fixed_error.as_ref().map(|it| format!("This change fixes an error: {it}."));
-        if clauses.len() < room {
-            // The stacks that fail get the names for which a verdict has room.
-            let failing = deploy_failure(verdict).map_or(0, |it| it.stacks.len());
-            let news = if failing > 0 && failing + fixed.len() > NAMED {
-                format!("Docker no longer rejects {}", format_count(fixed.len(), "other stack"))
-            } else {
-                news
-            };
-            let has_problem = verdict.fails() || !counts.findings.is_empty();
-            clauses.insert(if has_problem { clauses.len() } else { 0 }, news);
-        } else {
-            let reason = first.fixed_error.as_ref().map(|it| format!(" (the error was: {it})"));
-            repair = Some(format!("{news}{}.", reason.unwrap_or_default()));
-        }
-    }
-
-    // The failure of another stack does not say what the change does.
+    // The line must say what the change does, even if that is "no changes". A clause about the failure of an unchanged
+    // stack does not answer that.
     let is_about_others = deploy_failure(verdict)
         .is_some_and(|it| matches!(it.blame, Blame::UnchangedStack | Blame::UnchangedGuess));
     let lacks_answer = clauses.len() == usize::from(is_about_others) && clauses.len() < room;
@@ -95,11 +72,53 @@ pub(super) fn ending(verdict: &Verdict, counts: &Counts) -> Ending {
     if lacks_answer {
         clauses.push(counts::without_effect(counts.stacks));
     }
+    // A passing verdict must warn if the steps of the deploy will wait for someone to restore a database.
     if !verdict.fails() {
         clauses.extend(stop_of_steps(counts));
     }
     clauses.extend(objection.map(str::to_owned));
     Ending { verdict: clauses.join("; "), repair, says_no_changes }
+}
+
+/// Reports that the change repairs files which Docker rejected before.
+///
+/// It adds "Docker no longer rejects shop" to the `clauses` of the last line if they are fewer than `room`. It returns
+/// a closing sentence with what they don't say, such as which error was fixed.
+fn announce_repair(
+    clauses: &mut Vec<String>,
+    room: usize,
+    verdict: &Verdict,
+    counts: &Counts,
+) -> Option<String> {
+    // A repair is no news if the same stack fails for another reason.
+    let fixed: Vec<_> =
+        counts.stacks.iter().filter(|it| it.is_fixed && it.state != StackState::Fails).collect();
+    let Some(first) = fixed.first() else {
+        // The change may still fix one of several errors.
+        let mut still_rejected = counts.stacks.iter().filter(|it| it.is_still_rejected());
+        let error = still_rejected.find_map(|it| it.fixed_error.as_ref())?;
+        return Some(format!("This change fixes another error: {error}."));
+    };
+
+    let names = counts.stack_names(&fixed.iter().map(|it| &it.label).collect::<Vec<_>>());
+    let news = format!("Docker no longer rejects {names}");
+    if clauses.len() >= room {
+        let reason = first.fixed_error.as_ref().map(|it| format!(" (the error was: {it})"));
+        return Some(format!("{news}{}.", reason.unwrap_or_default()));
+    }
+
+    // The line names at most `NAMED` stacks, and those that fail take precedence.
+    let failing = deploy_failure(verdict).map_or(0, |it| it.stacks.len());
+    let news = if failing > 0 && failing + fixed.len() > NAMED {
+        format!("Docker no longer rejects {}", format_count(fixed.len(), "other stack"))
+    } else {
+        news
+    };
+    // The good news comes first only if there is no bad news.
+    let has_problem = verdict.fails() || !counts.findings.is_empty();
+    let position = if has_problem { clauses.len() } else { 0 };
+    clauses.insert(position, news);
+    first.fixed_error.as_ref().map(|it| format!("This change fixes an error: {it}."))
 }
 
 /// Returns the clause that says that the steps of a release wait for a person.
@@ -110,7 +129,8 @@ fn stop_of_steps(counts: &Counts) -> Option<String> {
     (!databases.is_empty()).then(|| format!("the steps stop for the restore of {names}"))
 }
 
-/// Returns all clauses that apply, the most important first.
+/// Returns all candidates for the clauses of the report's last line, the most important first: failures and findings,
+/// what the deploy does to the services, and what is not known.
 fn clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     let (undeployed, deployed): (Vec<&ComparedStack>, Vec<_>) =
         counts.stacks.iter().partition(|it| it.is_hypothetical());
@@ -125,11 +145,14 @@ fn clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
         ));
     }
 
+    // After "Docker still rejects shop", the effects read "otherwise 2 services would restart".
     let is_old_rejection =
         failure.is_some_and(|it| (it.blame, it.effect) == (Blame::Past, ProblemEffect::Rejects));
     let effects = if is_old_rejection { counts::without_rejection(&deployed) } else { None };
     match effects.or_else(|| counts::of_deployed(&deployed)) {
         Some(effects) => clauses.push(effects),
+        // No service is affected, but some were removed from the file. If all findings only say that, this clause
+        // replaces their count, which would be a vaguer "1 warning".
         None if counts.orphans > 0 => {
             let says_all = counts.orphans == counts.findings.len() && !verdict.fails();
             let orphans =
@@ -139,6 +162,7 @@ fn clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
                 _ => clauses.push(orphans),
             }
         }
+        // Only a network, a secret or a config changes, so say that no service will restart.
         None if deployed.iter().any(|it| counts::changes_other_object(it)) => {
             clauses.push(counts::without_effect(&deployed));
         }
@@ -150,7 +174,8 @@ fn clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
         clauses.push(STACKS_BEYOND_LIMIT.to_owned());
     }
 
-    // A count of findings alone would not say what happens.
+    // A count of findings alone would not say what happens to the services. "No service has changed" is only known if
+    // Docker accepts both versions of every stack.
     let is_bare_count = clauses.len() == 1
         && failure.is_none()
         && counts.orphans == 0
@@ -174,16 +199,16 @@ fn deploy_failure(verdict: &Verdict) -> Option<&DeployFailure> {
     }
 }
 
-/// Returns the clause that says why the deploy or the command fails, and the one that counts the other findings, as far
-/// as they apply.
+/// Returns the first clauses of the report's last line, as far as they apply: why the deploy or the command fails, and
+/// how many other findings there are.
 ///
 /// A deploy and the command can fail independently: a warning fails only the command under `--fail-on warning`, and the
-/// policy can tolerate a deploy that already failed before the change. The `Blame` of a finding says how it relates to
-/// the change: `Change` is new, and `Past` or more (`is_of_change`) is in a stack that the change touches.
+/// policy can tolerate a deploy that already failed before the change. A finding is new if its blame is `Change`.
 fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     let (mut new, existing): (Vec<ProblemAssessment>, Vec<_>) =
         counts.findings.iter().partition(|it| it.blame() == Blame::Change);
 
+    // The findings that the reason covers are taken out of `new`, so that they are not counted twice.
     let reason = match (verdict.reason(), deploy_failure(verdict)) {
         (Some(FailureReason::Threshold(level)), _) => {
             let counted = finding_counts(new.drain(..).map(ProblemAssessment::severity));
@@ -210,13 +235,14 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
         _ => None,
     };
 
-    // The report prints the existing findings too, so say which are counted, unless the reason stands for them.
+    // The report also prints existing findings, so the count says "2 new warnings". That is not needed if the reason
+    // already covers all existing ones.
     let is_in_reason = |it: &ProblemAssessment| {
         deploy_failure(verdict)
             .is_some_and(|failure| failure.blame == it.blame() && it.effect().is_failure())
     };
     let mut findings = new_findings(&new, verdict, !existing.iter().all(is_in_reason));
-    // Existing findings are only counted if they are the reason for the `!`.
+    // Count the existing findings only if nothing else explains why the verdict is not clean.
     if reason.is_none() && findings.is_none() && !existing.is_empty() {
         let are_warnings = existing.iter().all(|it| it.severity() == Severity::Warning);
         findings = Some(format_count(

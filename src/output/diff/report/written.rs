@@ -118,7 +118,10 @@ fn formatted(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
     Slot { key: &key, prefix: &prefix }.edit(old.as_deref(), new.as_deref())
 }
 
-/// Removes the labels that only move between `labels` and `deploy.labels`, and returns a line for each direction.
+/// Replaces the `edits` of labels that only move between `labels` and `deploy.labels` with a line such as "3 labels
+/// moved to deploy.labels". Each label would otherwise appear twice, as removed and as added.
+///
+/// Returns at most one line for each direction.
 pub(super) fn take_moved_labels(edits: &mut Vec<SettingEdit>) -> Vec<EditLine> {
     let mut lines = Vec::new();
     for [from, to] in [LABEL_KEYS, [LABEL_KEYS[1], LABEL_KEYS[0]]] {
@@ -296,6 +299,7 @@ fn with_variables_restored(text: &str, starred: &str, name: &str, mask: &Mask) -
     // `$${` is an escaped dollar sign, and starts no variable.
     for (start, _) in text.match_indices("${").filter(|(at, _)| !text[..*at].ends_with('$')) {
         let Some((inside, _)) = text[start + 2..].split_once('}') else { break };
+        // In `${TAG:-1}`, the variable is `TAG`, the operator is `:-`, and the default is `1`.
         let (variable, rest) =
             inside.split_at(inside.find(|it| !is_name_char(it)).unwrap_or(inside.len()));
         let default = rest.trim_start_matches(':').trim_start_matches(['-', '?', '+']);

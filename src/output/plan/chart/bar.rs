@@ -61,7 +61,7 @@ pub(super) struct Handover {
 
 impl Handover {
     /// Finds when the old task of one slot stops and its new task runs in a simulated `update`. `track` has the
-    /// intervals in which the tasks of that slot ran.
+    /// intervals in which the tasks of that slot ran. What does not happen during the update gets the time `NEVER`.
     pub(super) fn of(update: &Update, track: &Track) -> Self {
         let time_of = |what: Happens| {
             update
@@ -76,6 +76,7 @@ impl Handover {
         let is_stopped = new_runs.is_some() || time_of(Happens::Stopped).is_some();
 
         Self {
+            // Only with `order: start-first` is the new task created while the old one still runs.
             overlap_starts: time_of(Happens::Made).filter(|_| update.start_first).unwrap_or(NEVER),
             old_stops: old_ends.map(|end| if is_stopped { end } else { NEVER }),
             new_runs: new_runs.unwrap_or(NEVER),

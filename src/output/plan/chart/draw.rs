@@ -19,7 +19,8 @@ const MAX_BAR_WIDTH: usize = 52;
 const MAX_NAMES_WIDTH: usize = 36;
 
 impl UpdateChart {
-    /// Writes a blank line and the chart.
+    /// Writes the chart of rolling updates after a blank line: the bars, their legend, what happens if the new version
+    /// works or fails, and what the simulation assumes.
     pub(in crate::output) fn write(&self, page: &mut TerminalPage) -> io::Result<()> {
         let mut states = BTreeSet::new();
         for timeline in &self.timelines {
@@ -92,6 +93,8 @@ fn write_bar(bar: &[SlotState], out: &mut dyn WriteColor) -> io::Result<()> {
     writeln!(out)
 }
 
+/// Writes the legend of the chart, with the symbol and the meaning of each of the `states`, such as `× down`. Lines are
+/// only broken between entries.
 fn write_legend(states: &BTreeSet<SlotState>, page: &mut TerminalPage) -> io::Result<()> {
     let mut column = 0;
     for state in states {

@@ -108,6 +108,8 @@ impl ServiceMap {
         for call in &connections.calls {
             builder.call(call);
         }
+        // Arrows can also lead to services that this plan does not deploy, such as the proxy of another stack. Those
+        // only get a badge if they have no tasks, and so cannot answer.
         for item in builder.boxes.iter_mut().filter(|it| it.kind == Kind::Other) {
             let plan = swarm.planned.plan;
             let service = plan.place_of(&item.name).map(|it| &plan.services[it]);

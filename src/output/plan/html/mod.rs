@@ -74,8 +74,8 @@ impl SwarmPage {
             SwarmPlan { single_points, broken, entrances, ..SwarmPlan::of_simulation(plan, swarm) };
         let document: Value = serde_json::from_str(&document(&planned)?)?;
         let summary = SwarmSummary::new(&planned);
-        // Only the failures get the `connections`, to name routes and callers. With them, the table in `summary` would
-        // gain an order of the services, which it lacks in the terminal.
+        // The failures need the `connections` to name routes and callers. `summary` is built without them, because they
+        // would add a deploy order to its table, which `diff` does not show in the terminal.
         let scenarios = Scenarios::of(
             &summary,
             &SwarmPlan { connections, ..planned },
@@ -83,7 +83,8 @@ impl SwarmPage {
         );
         let (map, shows_all) = (None, false);
         let mut answer = answer(&summary, &scenarios, map, shows_all);
-        // A diff simulates one stack, without the proxies and the callees that it needs from others.
+        // `diff` simulates only one stack. With `scope`, the page warns that a failure can also affect what this stack
+        // needs from others.
         answer["scope"] = plan.stack.into();
         Ok(json!({ "plan": document, "answer": answer }))
     }
@@ -199,8 +200,9 @@ fn answer(
     let rows: Vec<_> = services.rows().map(|it| services.cells(it.service.name, it)).collect();
 
     let plan = planned.plan;
-    // The tasks of a one-shot service, such as a migration, are not meant to keep running, so its update is not drawn.
+    // After `--down` or `--drain`, updates are simulated on the remaining nodes.
     let updated = planned.on_remaining_nodes().map_or(plan, |it| it.plan);
+    // The tasks of a one-shot service, such as a migration, are not meant to keep running, so its update is not drawn.
     let of_one_shots = updated.updates.iter().filter(|it| !wording::updates_server(updated, it));
     let finished = plan.services.iter().filter(|it| plan.has_finished(it)).map(|it| it.name);
     json!({

@@ -202,7 +202,8 @@ impl<'s, 'a> ScenarioWriter<'s, 'a> {
             Lost::Asked { drain, .. } => &drain[..],
             _ => &[],
         };
-        // The page needs this list to show one stack of several. `stacks` is empty if there is only one.
+        // The page only needs the callers if its reader can narrow it to one of several stacks. `stacks` is empty if
+        // there is only one.
         let callers =
             if planned.stacks.is_empty() { Vec::new() } else { self.costs.other_callers(&text) };
 
@@ -231,21 +232,23 @@ impl<'s, 'a> ScenarioWriter<'s, 'a> {
         warnings
     }
 
-    /// Returns the indexes of the routes that lead to a disrupted service, or whose proxies all stop.
+    /// Returns the indexes in `self.routes` of the routes that suffer from the node failure which `text` describes.
+    /// Either their service is disrupted, or every proxy that can forward their requests stops.
     fn affected_routes(&self, text: &FailureText) -> Vec<usize> {
         if self.routes.is_empty() {
             return Vec::new();
         }
         let SwarmPlan { plan, failures, .. } = self.planned;
         let stopped = &text.effect.stopped_proxies;
-        let has_no_proxy = |service: &str| {
+        let loses_all_proxies = |service: &str| {
             let proxies = plan.place_of(service).map_or_default(|it| failures.proxies_of(it));
+            // A service without a known proxy has none to lose.
             !proxies.is_empty() && proxies.iter().all(|it| stopped.contains(it))
         };
 
         let addresses = BTreeSet::from_iter(self.costs.routes_to_disrupted(text));
         let affected = self.routes.iter().enumerate().filter(|(_, (address, service))| {
-            addresses.contains(address) || (!stopped.is_empty() && has_no_proxy(service))
+            addresses.contains(address) || (!stopped.is_empty() && loses_all_proxies(service))
         });
         affected.map(|(index, _)| index).collect()
     }

@@ -61,7 +61,8 @@ pub(super) fn write_asked(
     write_rebalance_advice(plan, planned.selection, &[failure], page)
 }
 
-/// Suggests a command that spreads the replaced tasks again after the node returns.
+/// Suggests `docker service update --force` for the services whose tasks move in these `failures`, to spread them again
+/// after the node returns. It then warns about those that this command may not spread.
 fn write_rebalance_advice(
     plan: &Plan,
     swarm: &SwarmSelection,
@@ -90,7 +91,8 @@ fn write_rebalance_advice(
         page.line(0, &format!("Do the same for {}.", join_abbreviated(others)))?;
     }
 
-    // A service can be uneven after several failures. The one that moves most of its tasks needs the most replicas.
+    // A forced update can leave tasks on too few nodes, and scaling up and back down is the fallback. If several
+    // failures affect a service, keep the advice with the most replicas.
     let forced: Vec<usize> = services.into_iter().collect();
     let updates = failures.iter().take(MOST).flat_map(|it| plan.uneven_updates_after(it, &forced));
     let mut updates: Vec<_> = updates.collect();
@@ -242,14 +244,15 @@ fn write_arrow_legend(listed_failures: &[&Failure], page: &mut TerminalPage) -> 
     page.line(0, &text)
 }
 
-/// Merges failures with the same result into one row, and returns the label and the cells of each
-/// row.
+/// Returns the rows of the table of failures, each with its label. `lines` has the result of each of the `failures`.
+/// Those of the same kind and result share a row, with a label such as "w1 or w2".
 fn rows<'l>(
     plan: &Plan,
     failures: &[&Failure],
     lines: &'l [FailureRow],
 ) -> Vec<(String, &'l FailureRow)> {
-    let pairs = failures.iter().filter(|it| matches!(it.lost, Lost::Managers(..))).count();
+    let manager_pairs = failures.iter().filter(|it| matches!(it.lost, Lost::Managers(..))).count();
+    // Each row has its first failure, the names of all its failures, and their common result.
     let mut rows: Vec<(&Lost, Vec<String>, &FailureRow)> = Vec::new();
     for (Failure { lost, .. }, line) in failures.iter().zip(lines) {
         let is_same_kind = |other: &Lost| discriminant(other) == discriminant(lost);
@@ -261,7 +264,9 @@ fn rows<'l>(
     }
 
     let named = |(lost, names, line): (&Lost, Vec<String>, &'l FailureRow)| {
-        let is_any = matches!(lost, Lost::Managers(..)) && names.len() > 1 && names.len() == pairs;
+        // A short label replaces the names if all listed pairs of managers share this row.
+        let is_any =
+            matches!(lost, Lost::Managers(..)) && names.len() > 1 && names.len() == manager_pairs;
         (if is_any { "any 2 managers".to_owned() } else { join_abbreviated_with_or(&names) }, line)
     };
     rows.into_iter().map(named).collect()

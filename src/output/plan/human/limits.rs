@@ -67,8 +67,9 @@ pub(in crate::output::plan) fn capacities(plan: &Plan) -> ColumnTable {
         let limits: Vec<String> = capacity.limits.iter().map(wording::limit).collect();
         let limits = if limits.is_empty() { "-".to_owned() } else { limits.join(", ") };
         let name = plan.shown_name(capacity.service);
-        // Swarm would place any number of such tasks, however much they use.
         let limits = TableCell::from(limits);
+        // Swarm only counts reservations. Without any, it would place tasks however much they use, so qualify the
+        // number.
         let limits = if reserves(plan.services[capacity.service].spec) {
             limits
         } else {

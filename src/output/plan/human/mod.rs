@@ -85,6 +85,10 @@ fn write_tables(
     swarm.node_notes.iter().try_for_each(|it| page.hanging_line(0, it))
 }
 
+/// Writes the sections of a plan that the user has asked for with `--show`, such as the updates or the failures.
+///
+/// After `--down` or `--drain`, updates and capacities apply to the remaining nodes. `on_remaining_nodes` returns
+/// `None` if the managers have no quorum, so that nothing can be deployed.
 fn optional_sections(
     planned: &SwarmPlan,
     sections: ShownSections,
@@ -93,6 +97,7 @@ fn optional_sections(
     let plan = planned.plan;
     for section in PlanSection::ALL.into_iter().filter(|it| sections.shows(*it)) {
         match section {
+            // The nodes are made up, and the report only has what the files prove, so skip a section that names nodes.
             _ if planned.hides_nodes() && ShownSections(&[section]).are_about_nodes() => {}
             PlanSection::Updates => match planned.on_remaining_nodes() {
                 Some(remaining) => update::write(&remaining, page)?,

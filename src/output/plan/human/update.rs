@@ -20,9 +20,10 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
         .updates
         .iter()
         .partition(|it| planned.broken.contains_key(plan.services[it.service].name));
-    let is_deploy = wording::replaces(plan);
+    // An update `is_deploy` if this deploy causes it. The others are hypothetical future ones.
+    let draws_this_deploy = wording::replaces(plan);
     let (drawn, later): (Vec<_>, Vec<_>) =
-        working.into_iter().partition(|it| it.is_deploy == is_deploy);
+        working.into_iter().partition(|it| it.is_deploy == draws_this_deploy);
 
     if let Some(chart) = UpdateChart::new(plan, planned.entrances, &drawn) {
         chart.write(page)?;
@@ -41,6 +42,7 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
     let jobs =
         plan.jobs.iter().map(|it| format!("{}: {}", plan.shown_name(it.service), wording::job(it)));
     write_list("Jobs:", jobs, page)?;
+    // The total would include the wrong durations of the broken services.
     if let Some(total) = wording::total_duration(planned).filter(|_| broken.is_empty()) {
         page.blank()?;
         page.line(0, &total)?;
@@ -52,7 +54,7 @@ pub(super) fn write(planned: &SwarmPlan, page: &mut TerminalPage) -> io::Result<
     for update in &plan.updates {
         for (_, risk) in wording::dead_ends(plan, update)
             .into_iter()
-            .filter(|(blocks, _)| is_after_loss || !blocks)
+            .filter(|(is_blocking, _)| is_after_loss || !is_blocking)
         {
             page.blank()?;
             page.hanging_line(0, &format!("{}: {risk}", name(update)))?;

@@ -123,6 +123,7 @@ impl<'a> FailureJson<'a> {
     }
 }
 
+/// Converts to JSON what becomes of one task when its node is lost: where it moves to, or why it does not.
 fn task_move<'a>(plan: &'a Plan, moved: &'a plan::DisplacedTask) -> Move<'a> {
     let (outcome, to, message) = match &moved.outcome {
         Outcome::To(node) => (MoveOutcome::Moved, Some(plan.node(*node)), None),

@@ -66,6 +66,8 @@ struct Limit {
     nodes: usize,
 }
 
+/// Converts the quorum of the managers to JSON: how many are needed and can be spared, and which zones or shared hosts
+/// would take the quorum with them if they failed.
 pub(super) fn quorum<'p>(plan: &'p Plan) -> QuorumJson<'p> {
     let quorum = &plan.quorum;
     let shared_hosts = quorum.shared_hosts().map(|(host, managers)| SharedHost {

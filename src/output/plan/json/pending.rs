@@ -59,7 +59,7 @@ struct FailedFilter {
 
 impl<'a> PendingJson<'a> {
     /// Converts the pending tasks of one service to JSON: Swarm's own messages, what each group of nodes lacks, and the
-    /// remedies. Commands in the remedies reach `swarm`.
+    /// remedies.
     pub(super) fn new(planned: &SwarmPlan<'a>, pending: &'a plan::Pending) -> Self {
         let plan = planned.plan;
         let message = |(text, tasks): (&'a Sentence, usize)| Message { text, tasks };
@@ -83,7 +83,7 @@ impl<'a> PendingJson<'a> {
                     text: planned.remedy_writer(pending.service).line(it),
                     leaves: it.leaves,
                 })
-                // A command with a mask in it would label the node with stars.
+                // Drop a remedy that contains a secret. Once masked, a command that adds a label would set it to stars.
                 .filter(|it| stream::without_secrets(&it.text) == it.text)
                 .collect(),
         }

@@ -165,6 +165,7 @@ struct Reservations {
     memory_bytes: i64,
 }
 
+/// Lists the tasks that run or stay pending after the deploy, for `placement` in the JSON output.
 pub(super) fn tasks<'p>(plan: &'p Plan) -> Vec<TaskJson<'p>> {
     let mut tasks = Vec::new();
     for service in &plan.services {
@@ -183,6 +184,7 @@ pub(super) fn tasks<'p>(plan: &'p Plan) -> Vec<TaskJson<'p>> {
     tasks
 }
 
+/// Lists the tasks that the deploy stops, each with its node and the reason, for `leaving` in the JSON output.
 pub(super) fn leaving<'p>(plan: &'p Plan) -> Vec<LeavingTaskJson<'p>> {
     let mut leaving = Vec::new();
     for service in &plan.services {

@@ -9,6 +9,8 @@ use crate::output::plan::maintenance::{SPREAD, SwarmMaintenance};
 use crate::output::plan::page::TerminalPage;
 use crate::output::status_symbols::StatusSymbol;
 
+/// Writes the maintenance plan of one swarm for a terminal: the notes, a step for each node, the services that end up
+/// on other nodes, and the commands that spread their tasks again.
 pub(super) fn write(report: &SwarmMaintenance, page: &mut TerminalPage) -> io::Result<()> {
     page.blank()?;
     report.notes.iter().try_for_each(|it| page.line(0, it))?;

@@ -167,10 +167,12 @@ impl<'a> SwarmMaintenance<'a> {
             .map(|it| ShownMaintenanceStep::new(planned, it, managers, &dependents));
         let steps: Vec<ShownMaintenanceStep> = steps.collect();
 
-        // The user may be halfway through a maintenance, with a node still drained. The tasks that wait for it are no
-        // fault if the steps bring them back.
+        // The user may be halfway through a maintenance, with a node still drained. The plan then has tasks that wait
+        // for that node. Its status is excused if no task is pending after the last step.
         let is_resumed = maintenance.steps.iter().any(|it| !it.awaited_by.is_empty());
-        let initial_status = planned.status.unless(is_resumed && !maintenance.has_pending);
+        let is_excused = is_resumed && !maintenance.has_pending;
+        let initial_status = planned.status.unless(is_excused);
+        // A stack that Docker rejects is a failure in any case.
         let initial_status = initial_status.with_rejections(!planned.rejected.is_empty());
         let deploy_fails = initial_status == DeployStatus::Fails;
 
@@ -178,7 +180,8 @@ impl<'a> SwarmMaintenance<'a> {
         let statuses = steps
             .iter()
             .map(|it| it.status().with_certainty(planned.half_read_inventory.is_none()));
-        let status = initial_status.with_maintenance(!planned.unknown_names().is_empty(), statuses);
+        let has_unknown_values = !planned.unknown_names().is_empty();
+        let status = initial_status.with_maintenance(has_unknown_values, statuses);
 
         let (spread, spread_fallbacks) = spread_commands(plan, swarm, maintenance);
 
@@ -208,6 +211,8 @@ impl<'a> SwarmMaintenance<'a> {
         self.status
     }
 
+    /// Returns the table of the services that end up on other nodes, with their nodes before and after the maintenance.
+    /// `w1 ×2` stands for two tasks on `w1`.
     fn table(&self) -> ColumnTable {
         let nodes = |tasks: &BTreeMap<&str, usize>| {
             let name = |(node, tasks): (&&str, &usize)| match tasks {
@@ -227,6 +232,8 @@ impl<'a> SwarmMaintenance<'a> {
     }
 }
 
+/// Returns the services whose tasks are on other nodes after the maintenance than before it, with the number of tasks
+/// on each node at both times.
 fn moved_services<'a>(plan: &'a Plan, maintenance: &Maintenance) -> Vec<Moved<'a>> {
     let named =
         |it: &TasksPerNode| it.iter().map(|(node, tasks)| (plan.node(*node), *tasks)).collect();
