@@ -85,16 +85,16 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    let writable = service.volumes.iter().filter(|it| is_writable(it));
-    let kept = writable.filter(|it| !is_cache(it));
-    for (mount, volume) in kept.filter_map(|it| Some((it, local_volume(it, stack)?))) {
+    // Only files that the replicas write can differ between nodes, and each replica can rebuild a cache.
+    let data_mounts = service.volumes.iter().filter(|it| is_writable(it) && !is_cache(it));
+    for (mount, volume) in data_mounts.filter_map(|it| Some((it, local_volume(it, stack)?))) {
         let help = if has_certificates(service, mount, stack) {
             SuggestedAction::RunOne(service, stack).help_with_caveats(
                 "run 1 replica on the node that has the certificates, because Traefik cannot share \
                  `acme.json` between instances",
             )
         } else {
-            share(&volume.value, stack)
+            shared_volume_help(&volume.value, stack)
         };
 
         let message = format!(
@@ -108,7 +108,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 }
 
 /// Returns the help that makes a local volume available on all nodes.
-fn share(volume: &str, stack: &Stack) -> Help {
+fn shared_volume_help(volume: &str, stack: &Stack) -> Help {
     let mounts = stack.services.iter().flat_map(|it| &it.volumes);
     let uses = mounts.filter(|it| text(it.source.as_ref()) == volume).count();
     let everywhere = if uses > 1 { " in all mounts" } else { "" };

@@ -81,9 +81,10 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let nodes = &stack.context.nodes;
     let can_move = nodes.has_several_nodes_for(service);
-    // `local-volume-on-several-nodes` names the nodes that constraints allow.
+    // If the nodes are known, `local-volume-on-several-nodes` reports a service whose constraints allow several.
     let is_left_to_other_rule =
         matches!(nodes, SwarmNodes::Known { .. }) && !service.constraints().is_empty();
+    // An invalid constraint may be meant to pin the service, so don't ask for another.
     if can_move == HoldsOnNodes::No || is_left_to_other_rule || has_invalid_constraint(service) {
         return;
     }
@@ -92,8 +93,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let known = recognized_image(service)
         .filter(|it| !matches!(it.product.kind, Kind::Cache | Kind::Proxy));
     let data = known.and_then(|it| data_mount(service, &it));
-    // `assumption` is set for an external volume, whose driver is unknown. Several replicas only count if each slot has
-    // its own volume.
+    // `assumption` is set for an external volume, whose driver is unknown.
     let Some((volume, assumption)) = volume_left_behind(service, data, stack) else { return };
 
     let message = format!(
@@ -129,13 +129,14 @@ fn check_scripted(service: &Named<Service>, stack: &Stack, context: &mut RuleCon
     else {
         return;
     };
-    // Only a manager can run the deploy.
+    // The script creates the volume on the manager that deploys.
     let nodes = &stack.context.nodes;
     let can_leave = if nodes.force_off_manager(service) {
         HoldsOnNodes::Yes
     } else {
         nodes.has_several_nodes_for(service)
     };
+    // An invalid constraint may be meant to pin the service.
     if can_leave == HoldsOnNodes::No || has_invalid_constraint(service) {
         return;
     }
@@ -177,7 +178,8 @@ fn creating_command<'a>(source: &Text, stack: &'a Stack) -> Option<&'a ScriptedV
 /// Returns a volume that stays on its node when a task of `service` moves, and what this assumes. It prefers `data`,
 /// the mount of the data directory of a known image.
 ///
-/// Several replicas only count if each has its own volume, as with `name: "data-{{.Task.Slot}}"`.
+/// Several replicas only count if each has its own volume, as with `name: "data-{{.Task.Slot}}"`. Replicas that use
+/// one local volume are left to `local-volume-many-replicas`.
 fn volume_left_behind<'a>(
     service: &'a Service,
     data: Option<&'a Mount>,

@@ -212,16 +212,18 @@ impl MountedFile<'_> {
             return None;
         }
 
-        // Traefik watches the files that have its routes. `unread` are those that it may load, but whose text is
-        // unknown.
+        // For Traefik, its options decide which files it watches.
         if let Some(proxy) = proxy_of(self.service, stack) {
-            if proxy.watches_target(&self.target) && !proxy.unread.contains(&self.target) {
-                return Some(ConfigUptake::Applied);
-            }
-            // It reads its other files, such as `traefik.yml`, only at its start. Any further file is in doubt.
-            let is_read_once =
-                proxy.files.contains(&self.target) && !proxy.watches_target(&self.target);
-            return (!is_read_once).then_some(ConfigUptake::Unknown);
+            return if proxy.watches_target(&self.target) {
+                // It applies new routes at once, but the outcome is in doubt if we could not read the file.
+                let is_text_unknown = proxy.unread.contains(&self.target);
+                Some(if is_text_unknown { ConfigUptake::Unknown } else { ConfigUptake::Applied })
+            } else if proxy.files.contains(&self.target) {
+                // It loads this file only at its start, as it does `traefik.yml`.
+                None
+            } else {
+                Some(ConfigUptake::Unknown)
+            };
         }
 
         let mut reloads = known_or_base(self.service, stack)?.program().reloads.iter();
@@ -232,7 +234,8 @@ impl MountedFile<'_> {
     /// Whether this file is among those that the running program reads again, according to one `reload` entry of the
     /// table of known programs. The entry can require an option that turns the reloading on.
     fn is_covered_by(&self, reload: &Reload) -> bool {
-        // A short option must be a whole word. A feature can be one of several in a value.
+        // A short option such as `-w` must be a whole word, or it would match `--web`. A longer one can be part of a
+        // word, as `auto-reload` is of `--enable-feature=auto-reload-config`.
         let is_option = |word: &str| {
             reload
                 .options

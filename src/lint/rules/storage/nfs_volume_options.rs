@@ -220,7 +220,8 @@ fn with_hard(options: &Text) -> Option<Patch> {
     Patch::part(options.place, &(start..start + "soft".len()), "hard")
 }
 
-/// Reports the options of a CIFS volume if their only login is in a file.
+/// Reports `credentials=FILE` among the mount `options` of a CIFS volume. Docker doesn't read that file, so the mount
+/// fails unless the options also have a password or log in as a guest.
 fn check_credentials_file(options: &Text, volume: &str, context: &mut RuleContext) {
     let has = |names: &[&str]| {
         let mut written = options.value.split(',').filter_map(|it| it.split('=').next());

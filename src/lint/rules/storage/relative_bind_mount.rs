@@ -100,12 +100,16 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
         let written = source_part(context.text(source.span()));
         let is_relative_bind = is_bind && is_relative(written, source, stack);
-        // The inventory can list paths that every node has.
-        let is_shared = stack.context.inventory.shared_paths.contains_path(&source.value);
         // With `-c <(…)`, relative paths start in `/dev/fd`. That doesn't affect `~`, and a variable may be absolute.
         if is_relative_bind && stack.tool.reads_descriptor && !written.starts_with(['~', '$']) {
             report_in_descriptors(source, written, context);
-        } else if !is_shared && (is_relative_bind || is_of_shell(written)) {
+            continue;
+        }
+
+        let depends_on_deploy = is_relative_bind || starts_with_home_or_pwd(written);
+        // The inventory can list paths that every node has.
+        let is_on_all_nodes = stack.context.inventory.shared_paths.contains_path(&source.value);
+        if depends_on_deploy && !is_on_all_nodes {
             report(service, mount, source, stack, context);
         }
     }
@@ -166,26 +170,23 @@ fn report(
         }
     };
 
-    // `./data` works as long as the task runs on the manager that deploys, so the level depends on how likely it is to
-    // run elsewhere. It is a warning if the service must (`must_leave`), as with `node.role == worker`, or if several
-    // nodes can run it. It is info if only one can, or if further nodes are merely possible.
+    // `./data` works as long as the task runs on the manager that deploys. So the finding is a warning if the task can
+    // run elsewhere, or must, as with `node.role == worker`. Otherwise it is info.
     let nodes = &stack.context.nodes;
     let must_leave = nodes.force_off_manager(service);
     let can_move =
         if must_leave { HoldsOnNodes::Yes } else { nodes.has_several_nodes_for(service) };
-    // There is one case in between. There is no inventory (`Assumed`), the stack was found in its repository
-    // (`is_complete`), and only other files there hint at a second node (`is_sign_elsewhere`). That is weak evidence
-    // for this stack, so the finding is info, except in the change that adds it.
-    let may_stay = !must_leave
-        && matches!(nodes, SwarmNodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete);
-    let help = help(service, mount, can_move, context);
-    let patch = replace_with_config(service, mount, written, context);
     // If the client runs outside the swarm or in a container, even a single node lacks the path.
     let is_remote = stack.context.builds.has_remote_client || tool.is_some();
     let may_lack_path = if is_remote { HoldsOnNodes::Yes } else { can_move };
+    // With only weak evidence of another node, the finding is info, except in the change that adds it.
+    let has_weak_evidence = !must_leave && !is_remote && only_other_files_show_second_node(nodes);
+
+    let help = help(service, mount, can_move, context);
+    let patch = replace_with_config(service, mount, written, context);
     let finding = context
         .draft_assuming_nodes(may_lack_path)
-        .mild_unless_added_if(may_stay && !is_remote)
+        .mild_unless_added_if(has_weak_evidence)
         .downgrade_if(may_lack_path == HoldsOnNodes::No, Severity::Info)
         .report(source, message);
     finding.set_cause(FindingCause::RelativePath {
@@ -205,12 +206,22 @@ fn report(
         .fix(Patch::risky(patch, "use a config, which needs a new name after each edit"));
 }
 
-/// Returns the help for a mount. `moves` says whether its service can change nodes.
+/// Whether there is no inventory, and a second node is assumed only because of other files in the stack's repository.
+fn only_other_files_show_second_node(nodes: &SwarmNodes) -> bool {
+    matches!(nodes, SwarmNodes::Assumed(it) if it.is_sign_elsewhere && it.is_complete)
+}
+
+/// Returns the help for a relative bind mount: use a config or a secret for a file that the service only reads, and
+/// otherwise an absolute path. `moves` says whether the service can change nodes.
 fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, context: &RuleContext) -> Help {
     let source = text(mount.source.as_ref());
-    let kind = file_extension(source).filter(|it| *it != "d");
-    if is_settings(mount) || context.stack().is_some_and(|it| can_be_config(mount, it)) {
-        let section = match kind {
+    // A name such as `conf.d` is a directory.
+    let extension = file_extension(source).filter(|it| *it != "d");
+    if is_file_that_is_only_read(mount)
+        || context.stack().is_some_and(|it| can_be_config(mount, it))
+    {
+        // Keys belong in a secret, and a script has to be executable.
+        let section = match extension {
             Some("env" | "key" | "pem") => "`secrets` with the same `target`",
             Some("bash" | "py" | "sh") => "`configs` with `mode: 0555`",
             _ => "`configs`",
@@ -220,6 +231,7 @@ fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, context: &RuleCon
             raise_version_hint(CONFIGS_SINCE, context)).into();
     }
 
+    // The path must exist wherever a task can run.
     let (place, pin) = if moves == HoldsOnNodes::No {
         ("", "")
     } else if may_be_global(service) {
@@ -228,7 +240,7 @@ fn help(service: &Service, mount: &Mount, moves: HoldsOnNodes, context: &RuleCon
         ("", "; add a constraint for the nodes that have it")
     };
     // Compose creates a missing directory, so an absolute path alone can still fail.
-    let is_file = kind.is_some() && file_extension(text(mount.target.as_ref())).is_some();
+    let is_file = extension.is_some() && file_extension(text(mount.target.as_ref())).is_some();
     let create = if is_file { "" } else { ", and create the directory, because Swarm does not" };
     SuggestedAction::ReplaceMount
         .help_with_caveats(format!("use an absolute path{place}{create}{pin}"))
@@ -251,7 +263,7 @@ fn source_part(written: &str) -> &str {
 }
 
 /// Whether a path starts with the home or the current directory of the shell that deploys.
-fn is_of_shell(written: &str) -> bool {
+fn starts_with_home_or_pwd(written: &str) -> bool {
     let Some(variable) = written.strip_prefix('$') else { return false };
     let name = variable.trim_start_matches('{').split(['}', '/', ':', '-', '?']).next();
     matches!(name, Some("HOME" | "PWD"))
@@ -266,8 +278,9 @@ fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
         return false;
     }
     if !written.starts_with('$') {
-        // A single letter is a Windows drive, and `*` starts a YAML alias.
+        // In `C:\data:/data`, the text before the first colon is a Windows drive.
         let is_drive = written.len() == 1 && written.starts_with(char::is_alphabetic);
+        // Test for the start of a relative path, because the text can also be YAML syntax, such as the alias `*data`.
         return !is_drive
             && written.starts_with(|it: char| it.is_alphanumeric() || ".~_".contains(it));
     }
@@ -283,7 +296,7 @@ fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
 }
 
 /// Whether a mount is a single file that the service only reads.
-fn is_settings(mount: &Mount) -> bool {
+fn is_file_that_is_only_read(mount: &Mount) -> bool {
     let end = |path: &Option<Text>| {
         path.as_ref().and_then(|it| file_extension(&it.value).map(str::to_owned))
     };

@@ -84,7 +84,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         && !may_exist(service, "/var/www/html/wp-config.php");
     // `WORDPRESS_LOGGED_IN_KEY` and `WORDPRESS_LOGGED_IN_SALT` give all replicas the same keys.
     let may_have_keys = has_variable("WORDPRESS_LOGGED_IN_") || has_unknown_variable(service);
-    // With sticky sessions, a user stays on the replica that signed the cookie.
+    // With sticky sessions, a user stays on the replica that signed the cookie. Traefik enables them through the
+    // name of a label, and a label with `cookie` in its value may do the same for another proxy.
     let mut labels = service.deploy.iter().flat_map(|it| &it.labels);
     let is_sticky = labels.any(|it| it.name.contains("sticky.cookie") || it.contains("cookie"));
     if !writes_settings || may_have_keys || is_sticky {

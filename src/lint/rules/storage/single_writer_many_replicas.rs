@@ -86,26 +86,18 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     };
     let written_count = service.deploy.as_ref().and_then(|it| it.replicas.as_ref());
 
-    // A custom image is only recognized by the path of its data directory, so its finding is less certain. The replicas
-    // only collide on the same node if the volume is local. The same is assumed for a custom image, which is often
-    // built for a cluster whose members run on separate nodes.
+    // A custom image is only recognized by the path of its data directory, so its finding is less certain.
     let is_known_image = recognized_image(service).is_some();
+    // With a local volume, only replicas on the same node collide. The same is assumed for a custom image, which is
+    // often built for a cluster whose members run on separate nodes.
     let is_separate_per_node = !is_known_image || local_volume(mount, stack).is_some();
     let condition = if is_separate_per_node { " if they run on the same node" } else { "" };
 
-    // The three arms are the three cases above. A cluster can't be told to run 1 replica, which would cost it its
-    // quorum.
+    // A cluster can't be told to run 1 replica, which would cost it its quorum.
     let (help, fix) = if !is_cluster(service, product) {
-        let run_one = SuggestedAction::RunOne(service, stack);
-        // The fix writes `replicas: 1`. It needs a known image, a count that isn't from a variable, and no known cost,
-        // such as data that only the other replicas have (`if_harmless`).
-        let patch = match written_count {
-            Some(written) if is_known_image && !written.place.is_interpolated() => context
-                .editable_entry_at(written.span())
-                .and_then(|site| run_one.if_harmless(site.write("1")?)),
-            _ => None,
-        };
-        (run_one.help_with_caveats("run 1 replica"), Patch::risky(patch, "run 1 replica"))
+        let patch = one_replica(service, stack, context);
+        let help = SuggestedAction::RunOne(service, stack).help_with_caveats("run 1 replica");
+        (help, Patch::risky(patch, "run 1 replica"))
     } else if is_separate_per_node {
         let help = format!(
             "add `max_replicas_per_node: 1`{}; that needs {count} nodes",
@@ -131,14 +123,27 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         .draft()
         .assuming_if(!is_known_image, Assumption::Likely)
         .report(written_count.map_or(mount.place, |it| it.place), message);
-    let starts = recognized_image(service).is_some_and(|it| starts_on_used_data(&it));
-    finding.add_facts(starts.then_some(FindingFact::OnlyDamagesData));
-    let harm = if starts { "might damage" } else { "will fail to start or will damage" };
+    // Most databases lock their files, but some programs, such as Redis, start on data that is in use.
+    let second_starts = recognized_image(service).is_some_and(|it| starts_on_used_data(&it));
+    finding.add_facts(second_starts.then_some(FindingFact::OnlyDamagesData));
+    let harm = if second_starts { "might damage" } else { "will fail to start or will damage" };
     finding
         .related(mount.place.span, "the data directory")
         .note(format!("The second replica {harm} the data."))
         .help(help)
         .fix(fix);
+}
+
+/// Returns a patch that writes `replicas: 1`, unless that has a known cost, such as losing data that only the other
+/// replicas have.
+fn one_replica(service: &Named<Service>, stack: &Stack, context: &RuleContext) -> Option<Patch> {
+    let written = service.deploy.as_ref()?.replicas.as_ref()?;
+    // A custom image might be a cluster after all, and the patch must not overwrite a variable such as `${COUNT}`.
+    if recognized_image(service).is_none() || written.place.is_interpolated() {
+        return None;
+    }
+    let patch = context.editable_entry_at(written.span())?.write("1")?;
+    SuggestedAction::RunOne(service, stack).if_harmless(patch)
 }
 
 fn one_per_node(service: &Named<Service>, context: &RuleContext) -> Option<Patch> {
@@ -160,9 +165,11 @@ pub(super) struct SecondWriter<'a> {
     product: &'static Product,
 }
 
-/// Returns the replicas of a service if they write to the same data, although only one may.
+/// Describes the conflict if a service has several replicas on one data directory, and its program needs that directory
+/// to itself, as `postgres` does.
 pub(super) fn second_writer<'a>(service: &'a Service, stack: &Stack) -> Option<SecondWriter<'a>> {
     let count = known_replica_count(service).filter(|it| *it > 1)?;
+    // A custom image is recognized by the path of its data directory.
     let known = recognized_image(service).or_else(|| built_on(service));
     let known = known.filter(|it| has_one_writer(service, it))?;
     let mount = data_mount(service, &known)?;
@@ -171,9 +178,9 @@ pub(super) fn second_writer<'a>(service: &'a Service, stack: &Stack) -> Option<S
     // The data is not shared if each replica has its own node or its own volume.
     let has_own_node = may_have_one_per_node(service);
     let volume = find_volume_declaration(stack, &source.value);
-    let one_each = has_own_node || volume.is_some_and(|it| may_be_per_task(it));
+    let has_own_data = has_own_node || volume.is_some_and(|it| may_be_per_task(it));
     // A source such as `/srv/db-{{.Task.Slot}}` differs for each replica, and an unknown one might.
-    if one_each || source.contains("{{") || could_be_anything(source) {
+    if has_own_data || source.contains("{{") || could_be_anything(source) {
         return None;
     }
     Some(SecondWriter { count, mount, product: known.product })

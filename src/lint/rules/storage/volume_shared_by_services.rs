@@ -127,8 +127,10 @@ fn check_on_nodes(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Reports each service that only reads a volume, and can share a node with none of its writers. Writers that are
-/// apart are no mistake, because the members of a cluster can use one name for their own data.
+/// Reports each service that only reads a local volume, but never runs on the node of a writer, such as a backup that
+/// is pinned away from its database. `are_apart` tells whether two services have no node in common.
+///
+/// Writers that are apart are no mistake, because the members of a cluster can use one name for their own data.
 fn check_readers(
     stack: &Stack,
     are_apart: &dyn Fn(&Named<Service>, &Named<Service>) -> bool,
@@ -137,7 +139,7 @@ fn check_readers(
     for (volume, users) in users_by_volume(stack) {
         let (readers, writers): (Vec<_>, Vec<_>) =
             users.iter().partition(|it| it.only_reads(volume));
-        // Unless the users are pinned or global (`are_meant_to_meet`), `check` reports that they can move apart.
+        // Only users that are pinned or global are judged here. `check` already reports those that can move apart.
         if readers.is_empty() || writers.is_empty() || !are_meant_to_meet(&users, stack) {
             continue;
         }

@@ -48,6 +48,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a `# swarm-plan:` comment that has no effect because of its form, such as the misspelled `ingore[RULE]`.
 fn check(directive: &Directive, context: &mut RuleContext) {
     let Some(malformed) = directive.malformed else { return };
     let (message, help): (_, Help) = match malformed {
@@ -65,7 +66,8 @@ fn check(directive: &Directive, context: &mut RuleContext) {
                 .or("use `ignore[…]` for the next block"),
         ),
     };
-    let patch = if malformed == Malformed::Verb { verb(directive, context) } else { None };
+    let patch =
+        if malformed == Malformed::Verb { spelling_patch(directive, context) } else { None };
 
     context
         .report(directive.span, message)
@@ -74,7 +76,7 @@ fn check(directive: &Directive, context: &mut RuleContext) {
 }
 
 /// Returns a patch that corrects a misspelled `ignore` or `ignore-file`.
-fn verb(directive: &Directive, context: &RuleContext) -> Option<Patch> {
+fn spelling_patch(directive: &Directive, context: &RuleContext) -> Option<Patch> {
     let text = context.text(directive.span);
     let (_, rest) = text.split_once("swarm-plan:")?;
     let (word, _) = rest.split_once('[')?;

@@ -70,6 +70,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports an edit that the deploy accepts but doesn't apply, such as a new `template_driver` for an existing config.
 fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     // `network-change-ignored` reports networks.
     for change in diff.changes().filter(|it| it.object != Object::Network) {
@@ -87,6 +88,7 @@ fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
         if change.object == Object::Service {
             finding.help("undo the edit, because it has no effect").service.clone_from(&change.key);
         } else {
+            // A config or secret with a new name is created anew, and so gets the new settings.
             finding.help(format!("give the {kind} a new name"));
         }
     }

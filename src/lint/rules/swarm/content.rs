@@ -9,23 +9,25 @@ use crate::rules::framework::finding::FindingFact;
 use crate::rules::framework::rule::{RuleContext, StackOnCluster};
 use crate::rules::swarm::rename_fix;
 
-/// Reports each config or secret whose content differs from that of the existing object with the
-/// same name.
+/// Reports each config or secret, depending on `kind`, whose content differs from that of the existing object with the
+/// same name. Swarm refuses such an update.
 pub(super) fn report(
     kind: Object,
     diff: &Diff,
     deployment: &StackOnCluster,
     context: &mut RuleContext,
 ) {
+    // A program that runs the deploy in place of `docker`, such as `docker-sdp`, might rename the object.
     let wrapper = deployment.stack.context.builds.wrapper.as_deref();
-    let is_other = |it: &Field| {
+    // With such a wrapper, the outcome of an edit is `Unknown`. Content that can't be compared is no proof of an edit.
+    let is_edited_content = |it: &Field| {
         it.path == "Data"
             && it.note != Some(FieldNote::ContentUnknown)
             && matches!(it.outcome, Outcome::Fails | Outcome::Unknown)
     };
     for change in diff.changes().filter(|it| it.object == kind) {
         let Some(span) = change.span else { continue };
-        if !change.fields.iter().any(is_other) {
+        if !change.fields.iter().any(is_edited_content) {
             continue;
         }
 

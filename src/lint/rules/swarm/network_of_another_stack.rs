@@ -95,12 +95,14 @@ impl NeighborKey for Use {
     }
 }
 
+/// Reports a network with an explicit `name` that another stack creates too, so that the second deploy fails. It also
+/// runs the rule's two other checks.
 fn check(stack: &Stack, context: &mut RuleContext) {
     check_prefixes(stack, context);
     check_script(stack, context);
     for name in created(stack) {
         let mut creators = stack.neighborhood().stacks(Use::Creates(name.value.clone()));
-        let Some((other, tie)) = creators.next() else { continue };
+        let Some((other, evidence)) = creators.next() else { continue };
 
         let stacks = [&*stack.context.stack_name, &*other.name];
         let subject = FindingSubject::shared(name.value.clone(), stacks);
@@ -109,8 +111,9 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             backticked(&other.file),
             backticked(&name.value)
         );
-        let finding =
-            second_is_refused(context, subject, tie > SameSwarmEvidence::Named, name, message);
+        // `Named` is the weakest evidence, which only suggests that both stacks run in one swarm.
+        let is_same_swarm = evidence > SameSwarmEvidence::Named;
+        let finding = second_is_refused(context, subject, is_same_swarm, name, message);
         finding.help("add `external: true` in the stack that is deployed second, and keep only `name` next to it");
 
         context.quote_docker(format!(

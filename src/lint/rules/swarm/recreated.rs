@@ -37,7 +37,7 @@ pub(super) fn report_edits(kind: Object, diff: &Diff, stack: &Stack, context: &m
         .iter()
         .filter(|it| it.recreated.kind == kind.word())
     {
-        // A changed file is linked to this object only by its `reason`, a sentence that names the object.
+        // Each changed file comes with a sentence on what it affects, which is its only link to this object.
         let edited = change
             .unfollowed_files()
             .iter()
@@ -57,7 +57,8 @@ pub(super) fn report_edits(kind: Object, diff: &Diff, stack: &Stack, context: &m
             .draft()
             .downgrade_to(Severity::Warning)
             .with_subject(FindingSubject::named(file));
-        // Point at `external`. At the object's key, this would be taken for the finding of `report`, which is not new.
+        // Point at `external`, because the rule's general warning about the script is at the object's key. There, this
+        // finding would be taken for that one, and not count as new.
         let Some(external) = &removal.declaration.external else { continue };
         explain(draft.report(external.place, message), removal);
     }

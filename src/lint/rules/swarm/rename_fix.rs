@@ -68,7 +68,10 @@ fn rename_key(root: &YamlCursor, section: &str, old: &str, new: &str) -> Option<
     })
 }
 
-/// Points a reference at the `new` key. Its target defaults to the key, so the old one is written out.
+/// Changes a service's reference to a config or secret from the `old` key to the `new` one.
+///
+/// The file in the container is named after the key unless there is a `target`. To keep its path, `- site` becomes
+/// `- {source: site_v2, target: site}`.
 fn redirect(reference: &YamlCursor, old: &str, new: &str) -> Option<Patch> {
     let Some(source) = reference.child("source") else {
         return reference.write(&format!(

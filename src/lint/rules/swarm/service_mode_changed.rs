@@ -63,15 +63,17 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Checks against the services that an inventory lists. If the running state is known, `check`
-/// compares the full specs instead.
+/// Reports a service whose `deploy.mode` differs from that of the running one in the inventory. Swarm refuses to change
+/// a mode.
 fn listed(deployment: &StackOnCluster, context: &mut RuleContext) {
+    // If the full running specs are known, `check` reports the change instead.
     if deployment.cluster.running.is_some() {
         return;
     }
 
     for service in &deployment.stack.services {
         let Some(spec) = deployment.spec(service) else { continue };
+        // Another mode is the only reason for a refusal.
         let Some(message) = plan::refusal(spec, deployment.cluster) else { continue };
 
         let mode = service.deploy.as_ref().and_then(|it| it.mode.as_ref());

@@ -98,7 +98,8 @@ fn loading_help(stack: &Stack, context: &RuleContext) -> String {
     )
 }
 
-/// Reports the variables of a `.env` that is not in the repository, because the job of the deploy writes it.
+/// Reports the variables that the deploy's job only writes to `.env`. They stay unset, because `docker stack deploy`
+/// doesn't read that file.
 fn check_written_file(stack: &Stack, context: &mut RuleContext) {
     let written: Vec<_> = stack
         .tool

@@ -81,7 +81,8 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     });
 }
 
-/// Reports the required variables in a value whose errors Docker discards.
+/// Reports a required variable that Docker doesn't enforce, such as `HOST` in `${HOST:?}:${PORT:-80}`. A later variable
+/// in the same value makes Docker discard the error, and `lost` has those errors.
 fn check_value(text: &str, place: ValueLocation, context: &mut RuleContext) {
     // If a later required variable fails, the deploy stops anyway.
     let substitution = substitute(text, &|_| None);

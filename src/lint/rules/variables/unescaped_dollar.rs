@@ -91,11 +91,15 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     }
 }
 
+/// Reports an unset variable that is meant for the container, as in `sh -c "serve --db $DB_NAME"`. Docker replaces it
+/// with an empty string during the deploy.
 fn report_variable(variable: &VariableUse, stack: &Stack, context: &mut RuleContext) {
     let dollar = variable.span.part(0, 1);
     let doubled = backticked(&format!("$${}", variable.name));
-    // Without a shell, nothing expands the variable, and a password would become the text `${NAME}`.
+    // Doubling the `$` only helps if a shell in the container expands the variable. Otherwise the program would get the
+    // text `${NAME}`, even as its password.
     let (help, patch) = if is_read_by_shell(variable, stack, context) {
+        // If escapes hide the position of the variable, its span is the whole string, and might not start with `$`.
         let patch = (context.text(dollar) == "$").then(|| Patch::raw(dollar, "$$"));
         (Help::from(format!("double the dollar sign: {doubled}")), patch)
     } else {

@@ -169,21 +169,22 @@ fn how_to_set(name: &str, is_secret: bool) -> String {
     format!("run {} before the deploy{or_default}", backticked(&set))
 }
 
-/// Whether a default for a variable could put a secret into the file: its name says so, or that of its key or option
-/// does, or it is the password of a URL.
+/// Whether the value of a variable may be a secret, so that no help should suggest writing a default into the file.
 pub(super) fn may_be_secret(variable: &VariableUse, context: &RuleContext) -> bool {
     let before = context.whole_text(variable.span).get(..variable.span.start()).unwrap_or_default();
-    let mut words =
+    let mut words_backwards =
         before.rsplit(|it: char| !it.is_alphanumeric() && it != '_').filter(|it| !it.is_empty());
     let after = context.whole_text(variable.span).get(variable.span.end()..).unwrap_or_default();
 
-    // Options such as `-p` and `-a` do not say what they take.
+    // Any argument of a command may be one, because options such as `-p` and `-a` do not say what they take.
     let is_argument =
         variable.path.iter().any(|it| ["command", "entrypoint", "test"].contains(&it.as_str()));
     is_argument
         || is_secret_name(&variable.name)
-        || words.next().is_some_and(is_secret_name)
+        // The word before it or its key can name a secret, as in `DB_PASSWORD=${VALUE}`.
+        || words_backwards.next().is_some_and(is_secret_name)
         || variable.path.last().is_some_and(|it| is_secret_name(it))
+        // It is a token, or the password in a URL such as `postgres://shop:${VALUE}@db`.
         || before.ends_with("Bearer ")
         || after.starts_with('@')
 }

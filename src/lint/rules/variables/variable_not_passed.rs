@@ -96,13 +96,17 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the variables that the stack uses, but that don't reach `docker stack deploy`, as after `TAG=1.28` without
+/// `export`. The analysis of the deploy scripts has found them, each with its cause.
 fn check(stack: &Stack, context: &mut RuleContext) {
     // A line that the shell misreads has its own finding.
     let mut reported: BTreeSet<&str> =
         stack.tool.misread_lines.iter().map(|it| it.name.as_str()).collect();
+    // The losses through `sudo` are collected first, because one help lists all their names.
     let mut dropped = Vec::new();
     let mut at_risk = Vec::new();
     for lost in &stack.tool.lost_variables {
+        // These are left to `report_skipped_env_files` below, and to the rule `dotenv-not-loaded`.
         let is_reported_elsewhere = matches!(
             lost.cause,
             VariableLoss::NotLoaded { .. } | VariableLoss::OnlyInWrittenDotenv
@@ -186,7 +190,8 @@ fn dropped_by_sudo(dropped: &[(&LostVariable, &VariableUse)], context: &mut Rule
 const NEEDS_SETENV: &str = "Unless sudoers allows you `ALL` commands, `--preserve-env` needs the tag \
                             `SETENV:` in the rule for `docker`.";
 
-/// Reports the variables that only `sudo -E` passes on, at the first of them.
+/// Reports the variables that rely on `sudo -E`, in one finding at the first of them. It is only info, because the
+/// classic `sudo` passes them on, and only sudo-rs ignores that option.
 fn dropped_by_sudo_rs(at_risk: &[(&LostVariable, &VariableUse)], context: &mut RuleContext) {
     let Some((lost, used)) = at_risk.first() else { return };
     let names: Vec<_> = at_risk.iter().map(|(lost, _)| lost.name.as_str()).collect();
@@ -234,14 +239,16 @@ struct SkippingCommands<'a> {
     env_file: Option<&'a str>,
 }
 
-/// Finds the commands that skip the env file of another, by the name of the first variable that they lose.
+/// Finds the deploy commands that don't load an env file which another command for the same stack loads. For example,
+/// `deploy.sh` sources `prod.env`, but a CI job doesn't.
 ///
-/// For example, `deploy.sh` loads `prod.env`, but a CI job deploys the same stack without it. The variables in
-/// `reported` already have a finding.
+/// The commands are grouped by the variable at which they will be reported. The variables in `reported` already have a
+/// finding, and are left out.
 fn skipping_commands<'a>(
     stack: &'a Stack,
     reported: &BTreeSet<&str>,
 ) -> BTreeMap<&'a str, SkippingCommands<'a>> {
+    // First collect one use of each variable that a command loses.
     let mut by_command: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for lost in stack.tool.lost_variables.iter().filter(|it| !reported.contains(it.name.as_str())) {
         let VariableLoss::NotLoaded { other_command, env_file } = &lost.cause else { continue };
@@ -257,6 +264,7 @@ fn skipping_commands<'a>(
     // variables, which holds for all of them.
     let mut by_variable = BTreeMap::new();
     for ((path, line), uses) in by_command {
+        // Prefer a required variable, which makes the deploy fail, and then the first in the file.
         let earliest = uses.iter().copied().min_by_key(|(used, ..)| (!used.is_required, used.span));
         let Some((first, other_command, env_file)) = earliest else { continue };
         let group = by_variable.entry(first.name.as_str()).or_insert(SkippingCommands {
@@ -325,17 +333,20 @@ fn forgotten(name: &str, other: &str, stack: &Stack, context: &mut RuleContext) 
         .help(format!("set it in each environment{or_default}"));
 }
 
-/// Reports a variable that no step of a hosted job sets. The job does set the `similar` one, which nothing uses.
+/// Reports a variable that no step sets in a job on one of GitHub's own runners, which has no other source for it.
+/// `similar` is a variable with a similar name that the job does set, and that nothing uses.
 fn never_set(lost: &LostVariable, similar: Option<&str>, stack: &Stack, context: &mut RuleContext) {
-    // Docker rejects a required variable even in a value that has no effect.
-    let matters = |used: &&VariableUse| {
+    let needs_value = |used: &&VariableUse| {
         used.name == lost.name
             && !used.has_default
+            // Docker rejects a required variable even in a value that has no effect.
             && (used.is_required || has_effect(used, stack))
+            // `unescaped-dollar` reports a `$` that should have been doubled.
             && !is_meant_for_container(used, stack, context)
     };
-    let Some(used) = decisive_use(stack.variables.iter().filter(matters)) else { return };
-    // Other rules report an unset variable if all variables are known, or if `.env` has it.
+    let Some(used) = decisive_use(stack.variables.iter().filter(needs_value)) else { return };
+    // If the variable is unset in this check too, other rules may report it: they do if all variables of the deploy are
+    // known, or if it is in a `.env` that nothing loads.
     if !used.is_set
         && (!stack.unknown.variables || dotenv::ignored_names(stack, context).contains(&lost.name))
     {
@@ -382,10 +393,12 @@ fn has_effect(used: &VariableUse, stack: &Stack) -> bool {
         }
         _ => {
             // The value counts if it is in the last file that has its path. Lists and labels are merged by their
-            // content, so any later one might replace it. The path is therefore cut off after the key of a list (before
-            // `[]`), or after `labels`.
-            let end = path.iter().position(|it| matches!(*it, "[]" | "labels"));
-            let length = end.map_or(path.len(), |at| at + usize::from(path[at] == "labels"));
+            // content, so any later list or `labels` might replace it, and the path is cut off there.
+            let length = match path.iter().position(|it| matches!(*it, "[]" | "labels")) {
+                Some(at) if path[at] == "labels" => at + 1,
+                Some(list_item) => list_item,
+                None => path.len(),
+            };
             let mut files = stack.files.iter().rev();
             let last = files.find_map(|it| node_at(&it.document.root, &path[..length]));
             last.is_none_or(|it| has_value_at(it, used.place.span))

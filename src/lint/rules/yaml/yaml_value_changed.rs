@@ -71,12 +71,16 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
+/// Reports the value of the variable, label or option `name` if it is an unquoted number or date that Docker reformats,
+/// as it turns `1.10` into `1.1`.
 fn check_value(name: &str, text: &Text, stack: &Stack, context: &mut RuleContext) {
     let written = context.text(text.span());
-    let number = written.starts_with(|c: char| c.is_ascii_digit() || "+-.".contains(c))
+    let looks_numeric = written.starts_with(|c: char| c.is_ascii_digit() || "+-.".contains(c))
         && written.contains(|c: char| c.is_ascii_digit());
-    let is_same = written == text.value || written.contains(['\n', '\r', '"', '\'', '$']);
-    if !number || is_same || text.place.is_interpolated() || text.value.is_empty() {
+    // A string can differ from its text too, through folded lines or variables, as in `1.${MINOR}`.
+    let is_string = written.contains(['\n', '\r', '"', '\'', '$']) || text.place.is_interpolated();
+    let is_changed = written != text.value && !text.value.is_empty();
+    if !looks_numeric || is_string || !is_changed {
         return;
     }
 
@@ -87,7 +91,9 @@ fn check_value(name: &str, text: &Text, stack: &Stack, context: &mut RuleContext
 
     let site = context.editable_entry_at(text.span());
     let quoted = site.and_then(|it| it.write(&format!("\"{written}\"")));
-    let message = if in_variable(name, "Kx9-vTq27LmW").is_empty() {
+    // The message must not show a secret. A made-up password tests whether the name alone would have its value masked.
+    let can_show_value = in_variable(name, "Kx9-vTq27LmW").is_empty();
+    let message = if can_show_value {
         format!("Docker changes {} to {}", backticked(written), backticked(&text.value))
     } else {
         format!("Docker changes the value of {}, because it is not in quotes", backticked(name))

@@ -87,20 +87,18 @@ fn report(
     finding.service = Some(service.name.value.clone());
     finding.related(other.name.place.span, "the running service");
 
-    // A service with this stack's prefix is probably left over, unless another file is deployed under the same
-    // name.
-    let is_orphan = Namespace(deployment.name).is_prefix_of(name);
-    finding.help(if is_orphan && deployment.stack.unknown.namesake.is_none() {
-        let when = " just before the deploy, if that service was removed from the stack file";
+    let removal_help = |when: &str| {
         SuggestedAction::Replace(&other.spec, deployment.all)
             .help_with_caveats(remove_service(&swarm, name, None, when))
+    };
+    // A service with this stack's prefix is probably left over, unless another file is deployed under the same name.
+    let is_orphan = Namespace(deployment.name).is_prefix_of(name)
+        && deployment.stack.unknown.namesake.is_none();
+    finding.help(if is_orphan {
+        removal_help(" just before the deploy, if that service was removed from the stack file")
     } else if is_of_former_stack(name, deployment) {
-        SuggestedAction::Replace(&other.spec, deployment.all).help_with_caveats(remove_service(
-            &swarm,
-            name,
-            None,
-            " just before the deploy",
-        ))
+        // The stack has a new name, and its service still runs under the old one.
+        removal_help(" just before the deploy")
     } else {
         "publish a different port".into()
     });

@@ -67,8 +67,10 @@ pub(super) fn by_one_script(stack: &Stack, context: &mut RuleContext) {
     check(stack, None, context);
 }
 
-/// Reports each published port that another stack of the swarm publishes too. With a `cluster`, these are the stacks
-/// that use the same inventory. Without one, they are the remaining stacks.
+/// Reports each published port that another stack of the swarm publishes too.
+///
+/// The rule calls this twice: with the `cluster` of the inventory for the stacks that share it, and without one for the
+/// stacks that are linked in another way, such as by a common deploy script.
 fn check(stack: &Stack, cluster: Option<&Cluster>, context: &mut RuleContext) {
     if stack.neighborhood().is_alone() {
         return;
@@ -77,8 +79,8 @@ fn check(stack: &Stack, cluster: Option<&Cluster>, context: &mut RuleContext) {
     for service in &stack.services {
         for port in published(service) {
             if let Some(user) = first_conflict(stack, cluster, port) {
-                // `Named` only suggests that both stacks run in one swarm. And if the other port comes from a variable,
-                // its deploy may set another value.
+                // `Named` is the weakest evidence, which only suggests that both stacks run in one swarm. And if the
+                // other port comes from a variable, its deploy may set another value.
                 let is_sure =
                     user.tie > SameSwarmEvidence::Named && !user.port.at.is_interpolated();
                 report_refused(service, port, &user, user.conflict(stack), is_sure, context);
@@ -114,13 +116,14 @@ fn users<'a>(
 ) -> impl Iterator<Item = PortOwner<'a>> {
     let neighborhood = stack.neighborhood();
     let all = neighborhood.services(key);
-    // The rule runs twice: with a `cluster` for the stacks that use the same nodes, and without one for the others.
+    // The rule runs twice: with a `cluster` for the stacks that share the inventory (`Nodes`), and without one for the
+    // others.
     let all = all.filter(move |it| (it.tie == SameSwarmEvidence::Nodes) == cluster.is_some());
     all.filter_map(move |IndexedService { stack, service, tie, order }| {
         let service = &service.service;
         let port = published(service).find(|it| it.key() == key)?;
-        let (index, _) = order;
-        let file = neighborhood.file(index, port.at.span.source).unwrap_or(&stack.file);
+        let (stack_index, _) = order;
+        let file = neighborhood.file(stack_index, port.at.span.source).unwrap_or(&stack.file);
         let user = PortOwner { stack, service, port, file, tie, order };
         let name = user.name();
         let running = cluster.iter().flat_map(|it| &it.services);

@@ -17,6 +17,7 @@ use crate::rules::shared::removal::published_ports;
 pub(super) fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     for change in diff.changes() {
         let freed = change.remarks.iter().find_map(|remark| match remark {
+            // A deploy in ordered steps, as with `diff --script`, frees the port first.
             Remark::PortFreed { .. } if diff.specs.facts.is_in_steps => None,
             Remark::PortFreed { port, by } | Remark::PortSwapped { port, by } => Some((port, by)),
             _ => None,

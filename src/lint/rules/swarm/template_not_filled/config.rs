@@ -9,6 +9,8 @@ use crate::behavior::traefik::proxy_of;
 use crate::rules::framework::edit::{Patch, YamlFragment};
 use crate::rules::framework::rule::RuleContext;
 
+/// Reports a config whose file has placeholders such as `{{.Node.Hostname}}`, but that has no `template_driver`. The
+/// container then gets them as they are written.
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     for config in
         stack.configs.iter().filter(|it| !is_true(&it.external) && it.template_driver.is_none())
@@ -19,11 +21,12 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
         else {
             continue;
         };
+        // Traefik fills in `{{ env "NAME" }}` in its files of routes by itself.
         if placeholders == Placeholders::Variables && is_filled_by_traefik(&config.name, stack) {
             continue;
         }
 
-        // Docker makes the path absolute, but only for the machine that runs this check.
+        // Show the path as it is written, because the absolute one depends on the machine that runs this check.
         let written = context.text(file.span()).trim_matches(['"', '\'']);
         let site = context.editable_entry_at(config.name.span());
         let filled =
