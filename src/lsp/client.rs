@@ -92,7 +92,8 @@ impl EditorClient {
         let initial = section(params.get("initializationOptions").unwrap_or(&Value::Null));
         // Asked to refresh, Neovim does not pull the diagnostics of open buffers again.
         let is_neovim = params.pointer("/clientInfo/name").is_some_and(|it| it == "Neovim");
-        // New diagnostics appear after a pause, when a client only pulls if it is asked to.
+        // New diagnostics are ready only after a pause in typing. Unless the server can then ask the client to pull
+        // them, it pushes them.
         let pulls_on_request = is_enabled("workspace/diagnostics/refreshSupport") && !is_neovim;
 
         Self {

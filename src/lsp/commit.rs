@@ -241,14 +241,14 @@ fn unversioned(
     projects: &ProjectCache,
 ) -> AccessRecord {
     let env_files = snapshot.related.deploys.values().flat_map(StackDeploy::all_env_files);
-    let mut asked: Vec<_> = env_files.map(|it| (FileAccess::Content, it.clone())).collect();
-    // A question is one access to the disk that the server has made, such as reading a file or listing a directory.
-    projects.for_each_question(|question, path| asked.push((question, path.to_owned())));
+    let mut accessed: Vec<_> = env_files.map(|it| (FileAccess::Content, it.clone())).collect();
+    // Add each access to the disk that the server has made, such as reading a file or listing a directory.
+    projects.for_each_question(|access, path| accessed.push((access, path.to_owned())));
 
     let disk = RecordingFiles::new(&Disk);
-    for (question, path) in asked.iter().filter(|(_, path)| !commit.is_tracked(path)) {
-        if (question == &FileAccess::Content && commit.is_ignored(path)) || !path.exists() {
-            // A failure is recorded too.
+    for (access, path) in accessed.iter().filter(|(_, path)| !commit.is_tracked(path)) {
+        if (access == &FileAccess::Content && commit.is_ignored(path)) || !path.exists() {
+            // The read only serves to record the file's state, and a failure is recorded too.
             let _ = disk.read(path);
         }
     }
@@ -273,16 +273,8 @@ fn different(snapshot: &CheckSnapshot, old: Arc<OldState>) -> SinceLastCommit {
     let checked = &snapshot.report.findings;
 
     found.retain(|new| {
-        // Don't report a removed route if the ordinary check has an error about the fault that takes it down.
-        let is_cause = |known: &Finding| {
-            known.stage.is_certain
-                && known.route_faults().any(|fault| new.route_faults().any(|it| it == fault))
-        };
-        let is_explained = || {
-            new.rule == swarm_plan_lint::rules::id::ROUTE_REMOVED && checked.iter().any(is_cause)
-        };
         new.origin == FindingOrigin::Change
-            && !is_explained()
+            && !is_removed_route_explained(new, checked)
             && !checked.iter().any(|it| it.is_at_place_of(new))
     });
 
@@ -292,4 +284,14 @@ fn different(snapshot: &CheckSnapshot, old: Arc<OldState>) -> SinceLastCommit {
         found.extend(rejections_without_assumptions(before, snapshot, &snapshot.analysis.stack));
     }
     SinceLastCommit::Different(old, found)
+}
+
+/// Whether `new` reports a removed route, and one of the `checked` findings is already an error about the fault that
+/// takes that route down.
+fn is_removed_route_explained(new: &Finding, checked: &[Finding]) -> bool {
+    let is_cause = |known: &Finding| {
+        known.stage.is_certain
+            && known.route_faults().any(|fault| new.route_faults().any(|it| it == fault))
+    };
+    new.rule == swarm_plan_lint::rules::id::ROUTE_REMOVED && checked.iter().any(is_cause)
 }

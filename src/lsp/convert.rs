@@ -143,10 +143,12 @@ pub(super) fn path_of(uri: &Uri) -> PathBuf {
         None => rest,
     };
 
+    // Drop the query and the fragment.
     let rest = rest.split(['?', '#']).next().unwrap_or_default();
     let path = percent_decode_str(rest).decode_utf8_lossy();
-    let drive = cfg!(windows) && path.as_bytes().get(2) == Some(&b':');
-    normalize_path(Path::new(if drive { &path[1..] } else { &*path }))
+    // On Windows, `file:///C:/shop` has a slash before the drive, which is not part of the path.
+    let has_drive = cfg!(windows) && path.as_bytes().get(2) == Some(&b':');
+    normalize_path(Path::new(if has_drive { &path[1..] } else { &*path }))
 }
 
 /// The bytes to escape in the path of a URI: all except `/` and RFC 3986's unreserved characters.

@@ -91,8 +91,8 @@ fn context_in_collection(
         }
     }
 
-    // `end` is where the word under the cursor ends. With `true`, a dot ends it too.
-    let end = word_end(text, offset, true);
+    let stops_at_dot = true;
+    let end = word_end(text, offset, stops_at_dot);
     Some(CursorContext {
         path,
         slot,

@@ -38,14 +38,16 @@ pub(super) fn answer(
     let lines = &document.lines;
     let text = &document.text;
 
-    // A lens has three cases. A service with a summary shows it. One whose entry is `None` has nothing to say, and gets
-    // no lens. One without an entry was added after the preview was made, and is called new, unless the previewed
-    // deploy fails before it creates any service.
-    let title_if_unknown = (!preview.is_refused).then_some("new service");
     let lens = |(name, span): (String, Range<usize>)| {
-        // Give a service that is still being typed a lens too, so that the text below it moves only
-        // once.
-        let title = preview.summaries.get(&name).map_or(title_if_unknown, Option::as_deref)?;
+        let title = match preview.summaries.get(&name) {
+            // A service about which there is nothing to say gets no lens.
+            Some(summary) => summary.as_deref()?,
+            // The previewed deploy fails before it creates any service.
+            None if preview.is_refused => return None,
+            // The service was added after the preview was made. Give it a lens while it is still being typed, so that
+            // the text below it moves only once.
+            None => "new service",
+        };
         Some(
             json!({ "range": lines.range(text, span), "command": lens_command(server, path, title, preview.baseline) }),
         )
@@ -139,7 +141,8 @@ fn visible_services(
     Some((found, Arc::clone(&cached.preview)))
 }
 
-/// Corrects the services `found` in a half-typed `text` with those of an older version.
+/// Corrects the services that the parser has `found` in a half-typed `text`, using the `old` ones from an earlier
+/// version. This keeps the lenses and hints in place while the user types.
 fn carry_over(found: &mut Vec<ServiceName>, text: &str, old: Vec<ServiceName>, old_text: &str) {
     let before = LineStarts::of(old_text, ColumnEncoding::Utf8);
     let now = LineStarts::of(text, ColumnEncoding::Utf8);
@@ -150,6 +153,7 @@ fn carry_over(found: &mut Vec<ServiceName>, text: &str, old: Vec<ServiceName>, o
     // services before or are on a changed line.
     found.retain(|(name, span)| changed.is_new(now.line_of(span.start)) || has(&old, name));
 
+    // A broken line can also hide services. Add those on unchanged lines, at their current positions.
     for (name, span) in old {
         let line = before.line_of(span.start);
         if let Some(moved) = changed.line(line)

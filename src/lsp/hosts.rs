@@ -63,11 +63,11 @@ impl StacksAroundFile {
         self.own.iter().map(id).collect()
     }
 
-    /// Returns the bytes of a host name that can be edited when the service `key` is renamed, such as `db` in
-    /// `postgres://db:5432`. `own` are the results of [`Self::own_hosts`].
+    /// Returns the bytes to edit in `host` when the service `key` is renamed, such as `db` in `postgres://db:5432`.
+    /// `own` are all host names in the stacks that include the file, from [`Self::own_hosts`].
     ///
-    /// Several services can share that text through an anchor or a file. Returns `None` unless it means the service
-    /// `key` for all of them.
+    /// Several callers can share that text through an anchor or a file. Returns `None` unless it means the service
+    /// `key` for all of them, because the edit would otherwise break a call to another service.
     pub(super) fn certain_name(
         &self,
         host: &HostMention,
@@ -75,13 +75,14 @@ impl StacksAroundFile {
         own: &[HostMention],
     ) -> Option<Range<usize>> {
         let services = self.services_named(key);
-        let mut same = own.iter().filter(|it| it.path == host.path && it.range == host.range);
-        let means_it = |mention: &HostMention| {
+        let mut at_same_place =
+            own.iter().filter(|it| it.path == host.path && it.range == host.range);
+        let means_renamed_service = |mention: &HostMention| {
             mention.name == host.name
                 && mention.services.iter().any(|service| services.contains(service))
         };
         let name = host.name.clone()?;
-        same.all(means_it).then_some(name)
+        at_same_place.all(means_renamed_service).then_some(name)
     }
 
     /// Returns the files of the stacks with this name.
@@ -90,8 +91,8 @@ impl StacksAroundFile {
         named.flat_map(|it| it.source.files.iter().cloned()).collect()
     }
 
-    /// Loads some stacks, calls `read` on each, and collects its results. Without a `name`, these are the stacks that
-    /// include the file. With one, they are the other stacks of the swarm that have this name.
+    /// Loads the stacks that include the file, calls `read` on each, and collects its results. With a `name`, it loads
+    /// that other stack of the swarm instead, for example to find a Traefik middleware that is defined there.
     ///
     /// The second argument of `read` returns the path of the file that a span is in.
     pub(super) fn read<T>(

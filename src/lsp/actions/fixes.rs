@@ -114,7 +114,8 @@ pub(super) fn all(context: &ActionContext, fixer: &RepositoryFixer) -> Option<Ed
     })
 }
 
-/// Returns the line-based edits that turn `old` into `new`.
+/// Returns the line-based edits that turn `old` into `new`. `whole` is the span of `old`, and tells which file they are
+/// for.
 pub(in crate::lsp) fn between(whole: Span, old: &str, new: &str) -> Vec<Edit> {
     let before = lines(old);
     let after = lines(new);

@@ -266,7 +266,7 @@ fn to_secret(
     })?;
 
     let loaded = context.snapshot.analysis.stack.service(&service.key.text)?;
-    // The title could not say how to write the secret, or which mode it needs.
+    // Skip a secret that needs a special format or file mode, because the action's title has no room to explain that.
     let reader =
         file_support(loaded, &entry.key.text).reader().filter(FileReader::takes_plain_secret)?;
     let file_variable = &reader.variable;
@@ -285,8 +285,8 @@ fn to_secret(
     let patch =
         variable.rename(file_variable)?.and(variable.replace(&reference)?)?.and(secret_patch)?;
 
-    // The fixer takes findings, so this one stands for the variable. It is at the password if that was recognized,
-    // because the fixer withholds a password whose value is in doubt.
+    // The fixer decides whether the edit is withheld, but only takes findings, so make one up. Put it at the password
+    // if that was recognized, so that the fixer can refuse to remove a password whose value is in doubt.
     let mut passwords = context.snapshot.analysis.stack.exposures.iter().map(|it| it.span);
     let span = passwords.find(|it| entry.node.span().contains(*it)).unwrap_or(entry.key.span);
     let title = format!("Use the secret `{name}`");

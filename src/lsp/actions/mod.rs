@@ -88,23 +88,12 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
         .filter_map(|it| actions_for_stack(server, it, &path, &listed, params))
         .flatten()
     {
-        // An action is a duplicate if it has the kind and the edits of an earlier one. It also is if an earlier one has
-        // its title, as with a second "Apply all safe fixes". Quick fixes are exempt from that second test, because
-        // with different edits each can help another stack.
-        let is_duplicate = |known: &OfferedAction| {
-            let (known, action) = (&known.json, &action.json);
-            if is_disabled(action) {
-                return known["title"] == action["title"];
-            }
-            let has_same_edits = known["edit"] == action["edit"] && known["kind"] == action["kind"];
-            let repeats_title = || known["kind"] != "quickfix" && known["title"] == action["title"];
-            has_same_edits || (repeats_title() && !is_disabled(known))
-        };
-        if !all.iter().any(is_duplicate) {
+        if !all.iter().any(|it| is_duplicate(&action.json, &it.json)) {
             all.push(action);
         }
     }
 
+    // This client would not show why an action is disabled, so put the reason into the title.
     if !server.client.shows_disabled_actions {
         for OfferedAction { json, .. } in all.iter_mut().filter(|it| is_disabled(&it.json)) {
             let [title, reason] = [&json["title"], &json["disabled"]["reason"]]
@@ -113,6 +102,20 @@ pub(super) fn actions(server: &mut Server, params: &CodeActionParams) -> Vec<Val
         }
     }
     all.into_iter().map(|it| saving::offer(server, it)).collect()
+}
+
+/// Whether a code `action` adds nothing to an `earlier` one, as when two stacks propose it for a shared file.
+fn is_duplicate(action: &Value, earlier: &Value) -> bool {
+    let has_same_title = earlier["title"] == action["title"];
+    // A disabled action has no edit, so only its title identifies it.
+    if is_disabled(action) {
+        return has_same_title;
+    }
+    if earlier["edit"] == action["edit"] && earlier["kind"] == action["kind"] {
+        return true;
+    }
+    // One usable "Apply all safe fixes" is enough. Quick fixes with different edits can each help another stack.
+    has_same_title && earlier["kind"] != "quickfix" && !is_disabled(earlier)
 }
 
 fn is_disabled(action: &Value) -> bool {
@@ -218,8 +221,7 @@ fn resolves_any(
 
 /// Converts an action to the protocol's format, and links it to the diagnostics that the client `sent`.
 ///
-/// Those are the diagnostics that came with the request. An action resolves the ones with its rule and its range. A
-/// file outside the stack has no spans in the `snapshot`.
+/// Those are the diagnostics that came with the request. An action resolves the ones with its rule and its range.
 fn to_json(
     action: EditorAction,
     server: &Server,
@@ -230,6 +232,7 @@ fn to_json(
     let mut json = json!({ "title": action.title, "kind": action.kind });
     match &action.extra {
         ExtraEffect::Withheld(reason) => json["disabled"] = json!({ "reason": reason }),
+        // A file outside the stack, such as the settings, is not in the `snapshot`, and brings its own text.
         ExtraEffect::EditsFile(it) => json["edit"] = external(server, it),
         ExtraEffect::None | ExtraEffect::RemovesPasswords(_) => {
             json["edit"] = edits::workspace(server, by_file(server, snapshot, &action.edits));

@@ -59,8 +59,8 @@ impl CompletedFile {
         patch.edits.into_iter().map(|it| self.in_real_file(it)).collect()
     }
 
-    /// Converts an edit of the text with the stand-in to one of the real file. Returns `None` if it touches the word at
-    /// the cursor and cannot be moved.
+    /// Converts an edit of this copy of the file, in which a stand-in replaces the word at the cursor, to an edit of
+    /// the real file. Returns `None` if it touches that word and cannot be moved.
     fn in_real_file(&self, edit: Edit) -> Option<Edit> {
         if edit.span.end() < self.word.start {
             return Some(edit);

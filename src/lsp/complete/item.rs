@@ -89,22 +89,23 @@ pub(super) struct CompletionWriter<'a> {
 }
 
 impl CompletionWriter<'_> {
+    /// Whether the word at the cursor already has a `:` or `=` after it, as a key of YAML or TOML does.
+    fn is_word_followed_by_value(&self) -> bool {
+        let rest = self.document.text.get(self.place.end..).unwrap_or_default();
+        rest.trim_start_matches([' ', '"', '\'']).starts_with([':', '='])
+    }
+
     /// Converts an item to its LSP form. `rank` is its position in the list that the user sees. Returns `None`
     /// if the item does not fit the text around the cursor.
     pub(super) fn write(&self, rank: usize, item: CompletionCandidate) -> Option<CompletionItem> {
         let text = &self.document.text;
-        // `place.typed` is the part of the word before the cursor, and `place.end` is the end of the whole word. A key
-        // is normally inserted with what follows its name, such as the colon. If the word already has a `:` or `=`
-        // after it, as when the user corrects `imag: nginx`, only the name is replaced.
-        let is_key = item.kind == CompletionItemKind::Property;
-        let rest = text.get(self.place.end..).unwrap_or_default();
+        // A key is normally inserted with its colon. If the user corrects `imag: nginx`, only the name is replaced.
         let replaces_key_name =
-            is_key && rest.trim_start_matches([' ', '"', '\'']).starts_with([':', '=']);
+            item.kind == CompletionItemKind::Property && self.is_word_followed_by_value();
 
         // A snippet has placeholders such as `${1:name}`. A client without snippets gets plain text.
         let keeps_snippet = item.is_snippet && self.client.snippets;
         let new_text = if replaces_key_name {
-            // The key already has a colon, so replace only its name.
             item.label.clone()
         } else if item.is_snippet && !keeps_snippet {
             plain(&item.insert)
@@ -115,7 +116,7 @@ impl CompletionWriter<'_> {
         let new_text = self.adapt(new_text, keeps_snippet);
 
         // A key, a list item or a choice replaces the whole word under the cursor. For any other value,
-        // `fit_into_yaml` decides how much of the text after the cursor stays.
+        // `fit_into_yaml` decides how much of the text after the cursor (`typed.end`) stays.
         let is_choice =
             matches!(item.kind, CompletionItemKind::EnumMember | CompletionItemKind::Unit);
         let end = if replaces_key_name || is_choice || self.place.slot != ExpectedElement::Value {
@@ -133,6 +134,7 @@ impl CompletionWriter<'_> {
         let filter = if is_variable { new_text.clone() } else { item.label.clone() };
 
         let mut insertion = Insertion { text: new_text, end, kind: item.kind, is_snippet };
+        // The settings file is TOML, and a replaced name keeps the punctuation around it.
         if self.role != DocumentRole::Settings && !replaces_key_name {
             insertion = insertion.fit_into_yaml(text, self.place)?;
         }

@@ -18,7 +18,9 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let mut found = Vec::new();
     let present = present(context);
     // A key such as `environment` takes a list or a mapping, but YAML does not allow a mixture.
-    let is_in_list = sibling_line(context).map(|it| it.starts_with('-'));
+    let sibling = sibling_line(context);
+    let is_in_list = sibling.is_some_and(|it| it.starts_with('-'));
+    let is_in_mapping = sibling.is_some() && !is_in_list;
 
     for shape in &shapes {
         match shape {
@@ -39,14 +41,12 @@ pub(super) fn of(context: &CompletionInputs) -> Vec<CompletionCandidate> {
                 if context.place.slot == ExpectedElement::Key
                     && !context.place.flow
                     && !context.place.quoted
-                    && is_in_list != Some(false) =>
+                    && !is_in_mapping =>
             {
                 found.extend(new_list_items(context));
             }
             // Each source recognizes its own places, such as a service's `networks`, `environment` or `labels`.
-            Shape::Map(_)
-                if context.place.slot == ExpectedElement::Key && is_in_list != Some(true) =>
-            {
+            Shape::Map(_) if context.place.slot == ExpectedElement::Key && !is_in_list => {
                 found.extend(super::names::keys(context));
                 found.extend(super::variables::keys(context));
                 found.extend(super::traefik::keys(context));
@@ -197,20 +197,17 @@ fn inline_snippet(shape: &'static Shape) -> String {
 fn usual_form(shape: &'static Shape) -> &'static Shape {
     match shape {
         Shape::OneOf(them) => {
-            let rank = |shape: &&'static Shape| match shape {
-                Shape::Map(_) => 0,
-                Shape::List { .. } => 1,
-                Shape::Record(_) => 2,
-                _ => 3,
-            };
-            // A service's `networks` are usually a list. Their mapping, which has settings as its values, is the long
-            // syntax, and so gets the rank of a `Record`.
-            let is_networks = them
+            // A mapping with settings as its values is a long syntax, and ranks lower: a service's `networks` are
+            // usually a list.
+            let is_long_syntax = them
                 .iter()
                 .any(|it| matches!(it, Shape::Map(map) if !matches!(map.value, Shape::Plain(_))));
 
-            let best = them.iter().min_by_key(|shape| {
-                if is_networks && matches!(shape, Shape::Map(_)) { 2 } else { rank(shape) }
+            let best = them.iter().min_by_key(|form| match form {
+                Shape::Map(_) if !is_long_syntax => 0,
+                Shape::List { .. } => 1,
+                Shape::Map(_) | Shape::Record(_) => 2,
+                _ => 3,
             });
             best.map_or(shape, usual_form)
         }

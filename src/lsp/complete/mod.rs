@@ -227,10 +227,12 @@ fn rule_ids(context: &CompletionInputs) -> Vec<CompletionCandidate> {
 
 /// Returns what can be written at the cursor in a stack file.
 fn candidates(context: &CompletionInputs) -> Vec<CompletionCandidate> {
+    // The cursor is in a comment such as `# swarm-plan: ignore[`.
     if context.place.slot == ExpectedElement::Rule {
         return rule_ids(context);
     }
 
+    // After `$` or `${`, only the name of a variable fits, whatever the key is.
     if let Some(found) = variables::open(context) {
         return found;
     }

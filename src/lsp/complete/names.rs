@@ -154,8 +154,8 @@ fn key(name: &str) -> CompletionCandidate {
         .snippet(format!("{name}:$0"))
 }
 
-/// In a top-level section, offers the names that services use and nothing declares, those of the base files, and the
-/// objects outside the stack.
+/// Offers new keys for a top-level `section`, such as `networks`. The names that services use but nothing declares come
+/// first, then those that a base file declares, and last the objects of the swarm or of other stacks.
 fn declarations(context: &CompletionInputs, section: &str) -> Vec<CompletionCandidate> {
     let declared = trees::declared(context.trees, section);
     let used = context.trees.iter().flat_map(symbols::of);
@@ -168,6 +168,7 @@ fn declarations(context: &CompletionInputs, section: &str) -> Vec<CompletionCand
         found.push(key(&name).detail(describe(context, section, &name)));
     }
     for (name, _) in outside_the_stack(context, section) {
+        // Offer a name that exists outside the stack only once, as external.
         missing.remove(&name);
         found.push(key(&name).snippet(format!("{name}: {{external: true}}")).detail("external"));
     }

@@ -110,9 +110,11 @@ fn constraints(context: &CompletionInputs, sign: &str) -> Vec<CompletionCandidat
         found.extend(values.iter().map(|it| condition(&key, it)));
     }
 
+    // Without an inventory, offer what other services use.
     let in_use = properties_in_use(context);
     for (key, values) in &in_use {
         found.extend(values.iter().map(|it| condition(key, it).detail(IN_USE)));
+        // A label that only `spread` uses has no known value.
         if values.is_empty() {
             found.push(condition(key, "").detail(IN_USE));
         }

@@ -89,18 +89,20 @@ impl Insertion {
     /// With the cursor after `da` in `da:/files`, the completion `data:/data` is cut to `data`, which keeps `:/files`.
     fn replace_field(&mut self, file: &str, place: &CursorContext) {
         let rest = rest_of_line(file, self.end);
-        // A directory, or the start of a label, only replaces one step of its path.
+        // For a completion such as `./conf/` or `node.labels.`, its last character separates fields too, so that it
+        // only replaces one step of a path.
         let is_separator =
             |it: char| SEPARATORS.contains(&it) || ("/.".contains(it) && self.text.ends_with(it));
         let ends_field =
             |it: char| is_separator(it) || !(it.is_alphanumeric() || "_-./".contains(it));
+        // Also replace the part of the field that is after the cursor.
         let length = rest.find(ends_field).unwrap_or(rest.len());
         let separator = rest[length..].chars().next().filter(|it| is_separator(*it));
         self.end += length;
 
         // If no further field follows in the file, the whole completion is inserted.
         let Some(separator) = separator else { return };
-        let earlier = file[place.typed.start..self.end].matches(separator).count();
+        let earlier_fields = file[place.typed.start..self.end].matches(separator).count();
         // The colon in a placeholder such as `${1:name}` separates no fields.
         let is_in_placeholder =
             |at: usize| self.text[..at].rfind("${") > self.text[..at].rfind('}');
@@ -108,7 +110,7 @@ impl Insertion {
         let mut offsets = offsets.filter(|it| !is_in_placeholder(*it));
         // Keep as many fields as the replaced text has. A step of a path only loses its final `/` or `.`.
         let cut = if SEPARATORS.contains(&separator) {
-            offsets.nth(earlier)
+            offsets.nth(earlier_fields)
         } else {
             offsets.next_back()
         };

@@ -53,7 +53,8 @@ fn variable_item(context: &CompletionInputs, before: &str, name: &str) -> Comple
     };
 
     let rest = context.document.text.get(context.place.typed.end..).unwrap_or_default();
-    // After a bare `$`, a brace closes a flow mapping and not the variable.
+    // Add no second `}` if the user edits the name in `${TA}`. After a bare `$`, a brace that follows closes a flow
+    // mapping and not the variable.
     let is_closed = closing_brace(rest).is_some() && context.typed()[before.len()..].contains('{');
     let end = if is_closed { "" } else { "}" };
     let item = CompletionCandidate::word(name).of_kind(CompletionItemKind::Variable).detail(source);
