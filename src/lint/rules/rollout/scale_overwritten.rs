@@ -116,8 +116,10 @@ fn check(diff: &Diff, _: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Drops the `findings` about writers that were stopped for a restore. The script has asked for that, and starts them
-/// again when it is safe.
+/// Drops this rule's `findings` about services that were probably scaled to 0 for the restore of their database.
+///
+/// When a database moves, the script of `diff --script` has the user stop the services that write to it. The script
+/// starts them again when that is safe, so this is no manual scaling to warn about.
 pub(crate) fn excuse_stopped_writers(
     findings: &mut Vec<Finding>,
     callers: &DatabaseCallers,
@@ -126,18 +128,24 @@ pub(crate) fn excuse_stopped_writers(
     let DatabaseCallers { diff, facts, .. } = *callers;
     let updated_at = &stack.context.inventory.reported.updated_at;
     let was_stopped_for_restore = |writer: &String| {
-        let mut databases = diff.running.services.values().filter(|it| it.is_database());
-        let has_stopped_for = |database: &String| {
-            facts.restores.abandoned.iter().any(|it| it.database == *database)
-                || updated_at
-                    .get(database)
-                    .zip(updated_at.get(writer))
-                    .is_some_and(|(later, earlier)| later > earlier)
+        let waits_for_restore = facts.restores.pending.iter().any(|it| it.callers.contains(writer));
+        // This deploy gives the restore up, and goes back to the old storage.
+        let is_restore_abandoned =
+            |database: &String| facts.restores.abandoned.iter().any(|it| it.database == *database);
+        // The writers are stopped before their database moves, so its update is the later one.
+        let was_updated_after_writer = |database: &String| {
+            let times = updated_at.get(database).zip(updated_at.get(writer));
+            times.is_some_and(|(of_database, of_writer)| of_database > of_writer)
         };
-        facts.restores.pending.iter().any(|it| it.callers.contains(writer))
-            || databases.any(|it| {
-                (has_stopped_for(&it.spec.name) || has_just_moved(it, stack))
-                    && callers.of(&it.spec.name).contains(writer)
+
+        let mut databases = diff.running.services.values().filter(|it| it.is_database());
+        waits_for_restore
+            || databases.any(|database| {
+                let name = &database.spec.name;
+                let may_have_moved = is_restore_abandoned(name)
+                    || was_updated_after_writer(name)
+                    || has_just_moved(database, stack);
+                may_have_moved && callers.of(name).contains(writer)
             })
     };
     let is_stopped = |name: &&String| {

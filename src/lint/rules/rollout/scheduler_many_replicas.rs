@@ -50,8 +50,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports `celery beat` with several replicas, each of which sends every scheduled task.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let FieldValue::Known(count) = service.replicas() else { return };
+    // This count is `None` for a service that isn't replicated, whatever its `replicas` says.
     if known_replica_count(service).is_none_or(|it| it < 2) {
         return;
     }

@@ -119,7 +119,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             continue;
         };
 
-        // The same version might work this time, for example if the deploy adds the database that it needs.
+        // A *prospect* is something in the deploy that might let the same version work this time, such as a new
+        // database that it needs.
         let prospect = RecoveryProspect::find(change, diff, context);
         let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
 
@@ -134,8 +135,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         // In a comparison of two versions of the files, a service that is the same in both had the problem before.
         // `of_every_restart_if` then keeps the finding from counting as new.
         let predates_change = !diff.running.is_real_swarm() && change.fields.is_empty();
-        // A likely fix lowers the finding to info, and any prospect adds its note. Both need `is_retried`, which says
-        // that a further task might work if its surroundings change.
+        // A prospect only helps if Swarm will start another task (`is_retried`). A likely fix then makes it info.
         let finding = context
             .draft()
             .of_every_restart_if(predates_change)
@@ -152,7 +152,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 /// Returns why the tasks that the deploy asks for are not expected to run: no node matches the service, or its version
 /// has failed, was rolled back or was replaced by hand before. Returns `None` if none of that is known.
 ///
-/// `is_retried` in the result says that the next task might work if its surroundings change.
+/// `is_retried` in the result says that Swarm will start another task, which might work if its surroundings change.
 fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Trouble> {
     let name = backticked(&change.name);
     if change.remarks.contains(&Remark::NoNode) {
@@ -182,7 +182,7 @@ fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Troubl
         }
         _ => format!("this version of {name} has failed before"),
     };
-    // `watch` only explains the current version, and this one may have been replaced.
+    // `swarm-plan watch` would only explain the running version, which need not be the one that failed.
     let tasks = SuggestedCommand::docker(&context.swarm_selection(), "service ps --no-trunc")
         .argument(&change.name);
     let help = format!("run `{tasks}` to see why; {IF_FIXED}");

@@ -117,6 +117,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         .draft()
         .assuming_if(database.is_none() || is_built(service, stack), Assumption::Likely)
         .report(order, message);
+    // A program without a lock on its files, such as Redis, does start. It then damages the data instead of failing.
     let starts = database.as_ref().is_none_or(starts_on_used_data);
     finding.add_facts(starts.then_some(FindingFact::OnlyDamagesData));
     finding
@@ -140,8 +141,10 @@ fn has_mounted_sqlite(service: &Service) -> bool {
 
 /// Reports a service that takes the data of one that keeps running, after the service or its stack was renamed.
 fn check_renamed(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
+    // Without `--prune`, the services that are no longer in the stack file stay in the swarm.
     let left = diff.left.iter().filter(|it| it.object == Object::Service);
     let left = left.filter_map(|it| Some(&diff.running.service(&it.name)?.spec));
+    // A service with 0 replicas writes nothing, whether it is the old one or the new one.
     let left: Vec<_> = left
         .chain(services_under_old_stack_name(diff, deployment, context))
         .filter(|spec| !matches!(&spec.mode, Mode::Replicated(spec) if spec.replicas == Some(0)))
@@ -265,6 +268,7 @@ fn report_shared(
         guessed,
         " just before the deploy",
     ));
+    // A service of another stack may still be needed, so its removal gets a condition.
     if !belongs_to_stack(&old.labels, diff.name) {
         help = help.provided("the new service replaces it");
     }
@@ -280,6 +284,7 @@ fn report_shared(
     let finding =
         context.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
     finding.service = Some(service.name.value.clone());
+    // `starts` means that the program takes no lock on its files, so the second copy doesn't fail.
     finding.add_facts(starts.then_some(FindingFact::OnlyDamagesData));
     let harm = if starts { "might damage" } else { "will fail to start or will damage" };
     finding.note(format!("On the same node, the new service {harm} the data.")).help(help);

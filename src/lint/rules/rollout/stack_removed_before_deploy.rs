@@ -94,10 +94,12 @@ fn check(stack: &Stack, context: &mut RuleContext) {
     report_missing_wait(stack, false, context);
 }
 
-/// Reports a removal after which the script does not wait, and returns whether there is one. If it `is_in_every_deploy`,
-/// the report of a change shows it, but doesn't call it new.
+/// Reports a deploy script that doesn't wait after `docker stack rm`, and returns whether it reported anything.
+///
+/// With `is_in_every_deploy`, the report of a change shows the finding, but doesn't call it new.
 fn report_missing_wait(stack: &Stack, is_in_every_deploy: bool, context: &mut RuleContext) -> bool {
     let Some((script, line)) = &stack.tool.removed_just_before else { return false };
+    // The deploy fails on a network that is still being removed, and `docker stack rm` leaves external ones alone.
     let is_own = |name: &&str| network(stack, name).is_none_or(|it| !is_true(&it.external));
     let Some(service) =
         stack.services.iter().find(|it| attached_network_keys(it).iter().any(is_own))
@@ -116,7 +118,8 @@ fn report_missing_wait(stack: &Stack, is_in_every_deploy: bool, context: &mut Ru
     } else {
         Help::from("deploy without removing the stack first").or(wait)
     };
-    // With equal messages, the two findings would be merged into the one that a change doesn't show.
+    // This function runs both for the stack and for a change. With equal messages, the two findings would be merged
+    // into that of the stack, which the report of a change leaves out.
     let deploy = if is_in_every_deploy { "this deploy" } else { "the deploy" };
     context
         .draft()

@@ -58,6 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports a published service with 1 replica that is down during each update, although it could run two tasks.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let stops_only_task = known_replica_count(service) == Some(1) && !may_start_first(service);
+    // Two tasks on one node can share a port of the routing mesh, but not one in host mode.
     let uses_routing_mesh = service.ports.iter().any(|it| host_port(it).is_none());
     // The help makes two tasks run at once, which can damage a database or the files on a writable mount.
     let may_write_data = recognized_image(service).is_some_and(|it| it.product.single_writer)

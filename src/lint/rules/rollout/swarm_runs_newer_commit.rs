@@ -125,12 +125,14 @@ const SHORTEST_HASH: usize = 7;
 /// warning if a service would also get an earlier secret back.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let facts = context.change_facts();
-    // A change by hand has a finding of its own, but that doesn't say that an earlier secret returns.
+    // Another rule reports a service whose manual changes the deploy overwrites. It is only repeated here if it also
+    // gets an earlier secret back, which that rule doesn't mention.
     let needs_finding = |key: &str| {
         !has_overwritten(key, diff, &facts.running.services)
             || !returning_secrets(key, diff).is_empty()
     };
-    // `barred` lists the services in which going back is no intended revert. The stale ones are newer than the files.
+    // `barred` has the services for which a return to earlier settings may be unintended, each with the reason. A
+    // *stale* reason says that the running service is newer than the commit that is being deployed.
     let stale: Vec<_> = (facts.running.reverts.barred())
         .filter(|(key, reason)| reason.is_stale() && needs_finding(key))
         .collect();
@@ -148,7 +150,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             format!("the swarm runs the newer commit {} in {services}", commit.id),
             "revert the newer commits, if you want to go back",
         ),
-        // A clone without history cannot tell a later deploy from a change by hand.
+        // Only the dates show that the swarm is newer. The update can be a later deploy or a change by hand.
         None => (
             format!(
                 "the swarm is newer than this commit, because a later update has changed {services}"

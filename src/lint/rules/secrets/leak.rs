@@ -79,6 +79,7 @@ pub(super) fn report<'f>(
         file_variable: file_variable(exposure, &names, stack),
         has_general_help: help.starts_with_kind(READ_BY_APPLICATION),
         strength: strength(exposure),
+        // A baseline file can have this value as a placeholder, at a lower severity.
         was_placeholder: was_stand_in(leak.name.as_deref(), context.text(exposure.span)),
         // Scripts that read the password need a change only if it moves into a Docker secret.
         script_step: script_step(exposure, stack)
@@ -272,7 +273,7 @@ fn message(exposure: &Exposure, holder: Option<&Holder>) -> String {
     let which = token_type(leak).map_or_default(|it| format!("{it}, "));
 
     let characters = if leak.length == 1 { "character" } else { "characters" };
-    // A minor leak is a weak password, unless it is a token. That is the public half of a key pair.
+    // A minor password is a weak one. A minor token isn't easy to guess, but gives less away, as an AWS key ID does.
     let is_token = matches!(leak.kind, LeakKind::Token { .. });
     let weak =
         if leak.gravity == LeakSeverity::Minor && !is_token { ", easy to guess" } else { "" };

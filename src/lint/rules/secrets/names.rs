@@ -134,7 +134,10 @@ pub(super) fn passed_secret(
     })
 }
 
-/// Whether a password is written with `$$` for `$`. Docker takes an env file, a config and a default as they are.
+/// Whether a password is written with `$$` for `$`, so that its real value differs from its text.
+///
+/// That needs a place that Docker interpolates. It takes an env file, a config and the default in `${NAME:-default}` as
+/// they are, and doesn't read comments.
 pub(super) fn has_escaped_dollar(
     exposure: &Exposure,
     stack: &Stack,
@@ -142,8 +145,8 @@ pub(super) fn has_escaped_dollar(
 ) -> bool {
     let is_interpolated =
         stack.files.iter().any(|it| it.source == exposure.span.source && it.interpolated.is_some());
-    // The span of a password that starts with `$` leaves out the sign that escapes it.
     let written = context.text(exposure.span);
+    // In `$$abc`, the span of the password starts at the second `$`.
     let before = context.whole_text(exposure.span).get(..exposure.span.start()).unwrap_or_default();
     let starts_escaped = written.starts_with('$') && before.ends_with('$');
     is_interpolated
@@ -302,10 +305,14 @@ fn as_passed<'a>(
     is_passed.then_some(Credential { service, name, value, span, form: CredentialForm::Variable })
 }
 
-/// Returns `S3_KEY` for the value of `S3_KEY`, and `DB_URL_PASSWORD` for the password in `DB_URL`.
+/// Returns the name after which the variable and the Docker secret that replace a password are named. That is `S3_KEY`
+/// for the value of `S3_KEY`, and `DB_URL_PASSWORD` for the password in `DB_URL`.
+///
+/// The `holder` is the variable, label or option in whose value the password is written.
 fn natural_name(exposure: &Exposure, holder: Option<&Holder>) -> String {
     let leak = &exposure.leak;
     let suffix = match (leak.kind, &leak.name) {
+        // The secret has a name of its own.
         (LeakKind::Named | LeakKind::Token { .. }, Some(name)) => {
             return name.trim_start_matches('-').to_owned();
         }

@@ -123,6 +123,8 @@ fn help(service: &Named<Service>, name: &str, is_only_password: bool, secret: &s
 fn is_secret(variable: &Variable, context: &RuleContext) -> bool {
     let name = variable.name.as_str();
     let written = context.text(variable.place.span);
+    // A bare `DB_PASSWORD` under `environment` gets the deploy's variable of the same name. Any other value needs a
+    // `$` to come from the deploy.
     let is_passed = variable.from_shell || variable.value.is_none();
     if !is_passed && !written.contains('$') {
         return false;
@@ -130,6 +132,7 @@ fn is_secret(variable: &Variable, context: &RuleContext) -> bool {
 
     // The access key of S3 is the name of an account.
     let is_account = name.ends_with("ACCESS_KEY") && !name.contains("SECRET");
+    // The path of a secret is no secret itself.
     let names_file = name.to_uppercase().ends_with("_FILE")
         || text(variable.value.as_ref()).starts_with("/run/secrets/");
     if is_account || names_file {

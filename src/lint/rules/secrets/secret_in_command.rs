@@ -69,10 +69,14 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
     report(exposure, stack, help(exposure, stack, &secret), context);
 }
 
-/// Returns the help that lets a shell read the secret. The shell has to call the entrypoint that it replaces.
+/// Returns the help that moves a password from a command into a Docker `secret`.
+///
+/// If the image may have a shell, that becomes the entrypoint. It reads the secret, and then calls the entrypoint that
+/// it replaces.
 fn help(exposure: &Exposure, stack: &Stack, secret: &str) -> Help {
     let service = exposure.service.as_ref().and_then(|it| stack.service(it));
     if let Some(service) = service.filter(|it| lacks_shell(it)) {
+        // Name the image's `_FILE` variable only if there is no choice between several.
         let example = match file_variables(text(service.image.as_ref()))[..] {
             [(_, only)] => format!(", such as `{only}`"),
             _ => String::new(),
@@ -86,6 +90,8 @@ fn help(exposure: &Exposure, stack: &Stack, secret: &str) -> Help {
         .of_kind("read by the program");
     }
 
+    // If the entrypoint isn't known, the help has a placeholder. It also says where to look that up, unless the service
+    // sets its own.
     let (entrypoint, lookup) = match service.and_then(|it| image_entrypoint(it)) {
         Some(entrypoint) => (entrypoint, ""),
         None if service.is_some_and(|it| it.entrypoint.is_some()) => ("ENTRYPOINT".to_owned(), ""),

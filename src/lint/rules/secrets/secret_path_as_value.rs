@@ -120,6 +120,7 @@ fn report_known_image(
     let what = kind_of_value(name);
     let message =
         format!("{} is set to a path, and {product} uses the path as the {what}", backticked(name));
+    // The image may take the file in this same variable, in a form such as `file:///run/secrets/db`.
     let (help, patch) = if reader.variable == name {
         let secret = value.rsplit('/').next().unwrap_or_default();
         (format!("write the path as {}", backticked(&reader.reference(secret))).into(), None)
@@ -180,7 +181,7 @@ fn assumption_about_program(
         .filter(|_| context.surroundings.files.is_some());
     match code.and_then(|it| it.reads_secret_paths(context.files())) {
         Some(true) => None,
-        // There is no source code to search.
+        // The source code is missing, or too large to search in full.
         None => Some(Assumption::Possible),
         Some(false) => Some(Assumption::Likely),
     }

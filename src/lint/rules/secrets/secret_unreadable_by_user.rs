@@ -80,10 +80,12 @@ struct User<'a> {
     is_number: bool,
 }
 
+/// Reports each secret or config whose `mode` keeps the container's user from reading it.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(user) = unprivileged_user(service, stack) else { return };
 
     for file in service.secrets.iter().chain(&service.configs) {
+        // Everyone can read a file with the default mode, and a mode from an unset variable is unknown.
         let Some(mode) = file.mode.as_ref().filter(|it| !it.place.is_unset()) else { continue };
         if may_read(&user, file, mode.value) {
             continue;
@@ -96,7 +98,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports the secrets that `_FILE` variables name, if the image insists on another mode, or its user cannot read them.
+/// Reports a secret in a `_FILE` variable of an image that demands a certain mode or owner for it. For example,
+/// Elasticsearch exits if the secret in `ELASTIC_PASSWORD_FILE` has Swarm's default mode.
 fn check_file_variables(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for variable in &service.environment {
         let path = text(variable.value.as_ref());
@@ -104,7 +107,9 @@ fn check_file_variables(service: &Named<Service>, stack: &Stack, context: &mut R
             continue;
         };
         let Some(reader) = file_reader(service, &variable.name) else { continue };
+        // `keys` are the `mode` and the `uid` that the image demands. Most images accept any.
         let Some(keys) = access_keys(&reader) else { continue };
+        // A mode from an unset variable is unknown.
         if file.mode.as_ref().is_some_and(|it| it.place.is_unset()) {
             continue;
         }
@@ -112,7 +117,8 @@ fn check_file_variables(service: &Named<Service>, stack: &Stack, context: &mut R
         let mode = file.mode.as_ref().map_or(DEFAULT_MODE, |it| it.value);
         let source = backticked(text(file.source.as_ref()));
         let name = backticked_name(service);
-        // `check` reports the owner if the service or the registry names the user.
+        // `owner` is the user that our table has for the image. If the service or its image names one, `check` tests
+        // that user instead.
         let owner = reader.owner.filter(|_| unprivileged_user(service, stack).is_none());
         let cannot_read = |owner: &String| {
             !may_read(&User { name: owner, group: None, is_number: true }, file, mode)
@@ -147,8 +153,8 @@ fn unprivileged_user<'a>(service: &'a Named<Service>, stack: &'a Stack) -> Optio
     let is_number = name.parse::<u32>().is_ok();
     // An image without `USER` runs as root.
     let is_root = matches!(name, "" | "0" | "root");
-    // Only the image knows the ID behind a name such as `user: app`. A name in the image's own `USER` does count,
-    // because only root has the ID 0.
+    // The ID behind a name in the service, such as `user: app`, is unknown. A name in the image's own `USER` is taken
+    // to have an ID other than 0.
     let has_unknown_id = !is_number && service.user.is_some();
     if is_root || has_unknown_id {
         return None;

@@ -42,6 +42,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
         return name_the_file(service, name, secret);
     }
 
+    // These steps change whatever else reads the password, such as a health check.
     let further = further_steps(exposure, &names, stack);
     let further: Vec<_> = further.iter().map(String::as_str).collect();
     let removal = removal_step(&holder.name, holder.is_only_password);
@@ -53,6 +54,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
         let help = further.iter().fold(help, |help, step| help.and_maybe(Some(*step)));
         help.and_maybe(leftover.clone())
     };
+    // If the image can read the secret by itself, the other option is offered only for an env file.
     let untrack_env_file = || keep_out_of_git().filter(|_| exposure.section == Section::EnvFile);
 
     // Some programs read the value from a fixed path, and need no variable for it.
@@ -105,6 +107,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
         _ if is_in_file_of_deploy(exposure, stack) && holder.is_only_password => {
             edit_receivers(&names, &further, leftover, stack, context).or_maybe(keep_out_of_git())
         }
+        // No way is known to make the image read the file, so the application has to.
         _ => read_by_application(secret, &further, removal).or_maybe(keep_out_of_git()),
     }
 }
@@ -358,6 +361,8 @@ fn without_file_variable(service: &Service, name: &str, secret: &str) -> Help {
         return use_secret(secret, [step]).of_kind("read by its own entrypoint");
     }
 
+    // The new script has to end with the image's entrypoint and its arguments: the service's `command`, or else the
+    // image's default. If those aren't known, the help has placeholders, and says where to look them up.
     let (start, hint) = match start_in_script(service) {
         Some(start) => (start, ""),
         None if service.command.is_some() => {
@@ -368,7 +373,7 @@ fn without_file_variable(service: &Service, name: &str, secret: &str) -> Help {
             ", and `docker image inspect` shows its entrypoint and its default command",
         ),
     };
-    // The last word is `$0`, so that all words of `command` are in `$@`.
+    // The final `sh` becomes the script's `$0`, so that all words of `command` are in `$@`.
     let step = format!(
         "replace {variable} with `entrypoint: [sh, -c, '{export}; exec {start}', sh]`; \
          {image} cannot read a file{hint}"
@@ -443,8 +448,8 @@ fn use_deploy_variable(exposure: &Exposure, stack: &Stack, context: &RuleContext
     }
 
     let name = PasswordNames::of(exposure, stack, context).variable;
+    // Docker enforces `:?` only for the last variable of a value, so it has no effect if another one follows.
     if precedes_variable(exposure, stack) {
-        // Docker enforces `:?` only for the last variable of a value.
         return Help::naming(&name, |name| {
             format!(
                 "write `${{{name}}}`, and set it for the deploy; a top-level \

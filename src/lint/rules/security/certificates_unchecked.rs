@@ -58,8 +58,10 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports the options and variables that turn off the verification of TLS certificates.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for (option, written) in &effective_startup_options(service, stack) {
+        // An option without a value is switched on.
         let (name, value) = option.split_once('=').unwrap_or((option, "true"));
         if accepts_any_certificate(name, value) {
             report(texts::word(written, context), name, context);

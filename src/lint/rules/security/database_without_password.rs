@@ -175,6 +175,7 @@ fn password_advice(service: &Service, known: &RecognizedImage, context: &RuleCon
     let steps = match (known.name(), known.program().origin()) {
         ("redis", _) => with_option("redis-server"),
         ("valkey/valkey", _) => with_option("valkey-server"),
+        // Other images that are based on Redis, whose start command isn't known here.
         (_, "redis") => {
             vec![
                 "set `requirepass` in a configuration file that you mount as a Docker secret"

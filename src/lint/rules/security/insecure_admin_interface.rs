@@ -161,9 +161,11 @@ fn check_variables(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
 fn elasticsearch_help(service: &Service) -> Help {
     let in_file = "give it a password as a Docker secret in `ELASTIC_PASSWORD_FILE`";
     let password = match file_support(service, "ELASTIC_PASSWORD") {
+        // Elasticsearch exits unless the secret has a certain `mode` and `uid`, which depend on its version.
         FileSupport::Reads(reader) => access_keys(&reader)
             .into_iter()
             .fold(in_file.to_owned(), |step, it| format!("{step}, with {it}")),
+        // Without facts about the image, suggest what version 8 needs.
         FileSupport::Unknown => format!("{in_file}, with `mode: 0400` and `uid: \"1000\"`"),
         FileSupport::Lacks { .. } | FileSupport::Bypassed(_) => {
             "give it a password in `ELASTIC_PASSWORD`, from a variable of the deploy".to_owned()
@@ -381,7 +383,8 @@ fn dashboard_router<'a>(
         .min_by_key(|(_, is_protected)| *is_protected)
 }
 
-/// Returns the ports of the container that the variables and options of this rule open.
+/// Returns the ports of the container that a finding of this rule leaves without a login, such as 8080 for Traefik's
+/// `--api.insecure`. The caller uses them to find the published ports that the finding is about.
 pub fn admin_ports(service: &Named<Service>, stack: &Stack) -> Vec<u32> {
     let has_variable = |name: &str| service.environment.iter().any(|it| it.name.value == name);
     let apis =

@@ -69,15 +69,18 @@ const DEFAULT_CAPABILITIES: &[&str] = &[
     "CAP_SYS_CHROOT",
 ];
 
+/// Reports a service that keeps Linux capabilities, because it doesn't set `cap_drop: [ALL]`.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
+    // An unknown variable may stand for any capability, or for `ALL`.
     if has_unknown(service.cap_add.iter().chain(&service.cap_drop)) {
         return;
     }
 
-    let count = match kept(service) {
+    let count = match kept_capability_count(service) {
         Some(0) => return,
         Some(1) => "1 Linux capability".to_owned(),
         Some(count) => format!("{count} Linux capabilities"),
+        // The service has `cap_add: [ALL]`.
         None => "all Linux capabilities".to_owned(),
     };
     let message =
@@ -89,7 +92,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
 
 /// Returns the number of capabilities that a service has, or `None` if it has all. Returns 0 if it
 /// drops `ALL`, because any others were then added deliberately.
-fn kept(service: &Service) -> Option<usize> {
+fn kept_capability_count(service: &Service) -> Option<usize> {
     let names = |all: &[Text]| all.iter().map(|it| normalize(&it.value)).collect::<Vec<_>>();
     let add = names(&service.cap_add);
     let drop = names(&service.cap_drop);

@@ -91,6 +91,7 @@ pub(crate) const RULE: Rule = Rule {
 /// finding already explains that.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let change = context.change_facts();
+    // `route-removed` reports the routes that go away entirely.
     for routes in unexplained(&change.routes, |it| it != RouteEvent::Goes) {
         // With `middlewares=${AUTH}`, the protection only seems to be gone because the value is unknown.
         if routes.iter().all(|it| it.rests_on_unknown(diff.name, deployment.stack)) {

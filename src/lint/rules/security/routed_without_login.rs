@@ -146,7 +146,8 @@ fn check_router(
     context: &mut RuleContext,
 ) {
     let Some(rule) = router.object.node.child("rule") else { return };
-    // A variable that is more than the value of a matcher might filter by address.
+    // A rule such as `${RULE}` can't be parsed, and might filter by address. One with a variable only in the value of a
+    // matcher, such as a host name, is still checked.
     if rule.is_unknown() && router.object.requests().is_empty() {
         return;
     }
@@ -155,6 +156,7 @@ fn check_router(
         return;
     }
 
+    // The name or the default of a variable can suggest a private host, as in `${LAN_DOMAIN}`.
     let has_private_variable =
         rule.is_unknown() && suggests_private_host(context.text(rule.value_at.place.span));
     let finding = context.report_known_part(

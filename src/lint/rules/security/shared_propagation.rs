@@ -53,8 +53,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a system directory that is mounted with `shared` or `rshared` propagation, which lets the container change
+/// the mounts of its node.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for mount in &service.volumes {
+        // `bind` holds the mount's propagation, if it has one.
         let Some(option) = mount.bind.as_ref().and_then(Option::as_ref) else { continue };
         let is_shared = matches!(option.value.as_str(), "shared" | "rshared");
         if is_shared

@@ -23,6 +23,7 @@ pub(crate) type Members<'a> = Vec<&'a Named<Service>>;
 /// its `Family`, and by the services that settings name.
 pub(crate) fn clusters(stack: &Stack) -> Vec<Members<'_>> {
     let mut by_image: BTreeMap<&str, Members> = BTreeMap::new();
+    // A job and a service with 0 replicas keep no task running, so they can't be members.
     for service in
         stack.services.iter().filter(|it| !may_be_job(it) && known_replica_count(it) != Some(0))
     {

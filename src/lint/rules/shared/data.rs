@@ -36,21 +36,26 @@ impl<'a> DataDirectory<'a> {
         }
 
         // Take the innermost mount that contains the directory, or else one of a subdirectory.
-        let above = lasting(spec)
+        let above = lasting_mounts(spec)
             .filter(|it| path_contains(&it.target, path))
             .max_by_key(|it| it.target.len());
-        let mount = above.or_else(|| lasting(spec).find(|it| path_contains(path, &it.target)));
+        let mount =
+            above.or_else(|| lasting_mounts(spec).find(|it| path_contains(path, &it.target)));
+        if mount.is_some() {
+            return Some(Self { path, mount });
+        }
 
-        // Without a mount, the data seems to be in the task. That is uncertain if an option or a config may name
-        // another directory, if a mount has an unknown target, or if the program uses the directory only when asked to.
+        // Without a mount, the data seems to be in the task. Give up if it may be elsewhere after all.
         let mut arguments = container.args.iter().chain(&container.command);
-        let may_be_set_elsewhere = arguments.any(|it| it.contains('/') && it != path)
-            || (!container.configs.is_empty() && lasting(spec).next().is_some());
-        let has_unknown_target = || container.mounts.iter().any(|it| it.target.contains('$'));
-        let is_optional =
-            || known.program().data.iter().any(|it| it.path == path && it.is_optional);
-        let may_be_elsewhere = may_be_set_elsewhere || has_unknown_target() || is_optional();
-        (mount.is_some() || !may_be_elsewhere).then_some(Self { path, mount })
+        let names_other_path = arguments.any(|it| it.contains('/') && it != path);
+        let config_may_name_mount =
+            !container.configs.is_empty() && lasting_mounts(spec).next().is_some();
+        let has_unknown_target = container.mounts.iter().any(|it| it.target.contains('$'));
+        // The program uses an optional directory only if its settings ask for that.
+        let is_optional = known.program().data.iter().any(|it| it.path == path && it.is_optional);
+        let may_be_elsewhere =
+            names_other_path || config_may_name_mount || has_unknown_target || is_optional;
+        (!may_be_elsewhere).then_some(Self { path, mount: None })
     }
 
     /// Whether both have the same files. A volume on a file server keeps them under a new name.
@@ -78,7 +83,7 @@ impl<'a> DataDirectory<'a> {
 }
 
 /// Returns the writable mounts that outlast a task.
-fn lasting(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
+fn lasting_mounts(spec: &ServiceSpec) -> impl Iterator<Item = &Mount> {
     spec.task_template
         .container_spec
         .mounts
@@ -106,14 +111,15 @@ pub fn gets_same_data(old: &ServiceSpec, new: &ServiceSpec) -> bool {
         // The directory is not known, so each mount with data has to stay.
         return data_mounts(old).next().is_some()
             && data_mounts(old)
-                .all(|before| lasting(new).any(|it| storage(it) == storage(before)));
+                .all(|before| lasting_mounts(new).any(|it| storage(it) == storage(before)));
     };
     // A `path` is in the container, and a location is in the volume or on the node. Data in the task has no location,
     // and ends with it.
     let Some((before, after)) = old_data.location().zip(new_data.location()) else { return false };
 
-    // PostgreSQL 18 has `/var/lib/postgresql`, and looks for the files of 17 in `data` below it. Such nested
-    // directories count as the same, unless a variable such as `PGDATA` changes too.
+    // One directory can be inside the other, both in the container and in the volume. For example, PostgreSQL 18 has
+    // `/var/lib/postgresql`, and looks for the files of 17 in `data` below it. Such directories count as the same,
+    // unless a variable such as `PGDATA` changes too.
     let is_below = old_data
         .path
         .strip_prefix(new_data.path)

@@ -25,8 +25,10 @@ pub(crate) struct PasswordHash {
 }
 
 impl PasswordHash {
-    /// Returns the password hash, such as `$apr1$salt$hash`, of which the apparent variable at `at` is a part. It
-    /// extends to the end of the word, so it covers the rest of a comma-separated list of users.
+    /// Returns the password hash around a text that Docker takes for a variable. For example, `at` is the `$salt` in
+    /// `$apr1$salt$hash`.
+    ///
+    /// The result extends to the end of the word, so it covers the rest of a comma-separated list of users.
     pub(crate) fn around(at: Span, context: &RuleContext) -> Option<Self> {
         let text = context.whole_text(at);
         let is_end = |c: char| c.is_whitespace() || matches!(c, '"' | '\'' | '`' | '{' | '}');
@@ -37,7 +39,7 @@ impl PasswordHash {
             HASH_PREFIXES.iter().filter_map(|it| Some((word.find(it)?, *it))).min()?;
         let span = Span::new(at.source, start + from, end);
 
-        // A short word such as `$1$2` is more likely to be the arguments of a script.
+        // Some prefixes have a digit after the `$`. A short word such as `$1$2` is more likely a script's arguments.
         let is_short = scheme.as_bytes()[1].is_ascii_digit() && end - span.start() < SHORTEST;
         // A variable before the prefix, as in `$USER:$apr1$…`, is a real one.
         let is_in_hash = !is_short && span.start() <= at.start();

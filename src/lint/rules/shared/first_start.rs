@@ -174,11 +174,12 @@ impl KeptVariable<'_> {
     fn is_changed_by(&self, finding: &Finding<Stated>, stack: &Stack) -> bool {
         // These rules point at the variable whose value they change.
         if ABOUT_VALUE.contains(&finding.rule) {
-            // With a name that it ignores, such as `POSTGRES_PASSWORD__FILE`, the program has no password.
-            let is_ignored = finding.rule == secrets::file_variable_unsupported::RULE.id;
-            return self.is_at(finding.span) && !(is_ignored && self.is_needed);
+            // A needed password under a name that the image ignores, such as `POSTGRES_PASSWORD__FILE`, never arrived.
+            let never_started =
+                finding.rule == secrets::file_variable_unsupported::RULE.id && self.is_needed;
+            return self.is_at(finding.span) && !never_started;
         }
-        // The help supplies the password that was missing.
+        // The help supplies a needed password that was unset, so the program never started either.
         if supplies_value(finding) && self.is_needed && self.variable.place.is_unset() {
             return false;
         }

@@ -140,7 +140,9 @@ impl<'t> PlainValue<'t> {
         before.next() == Some("-") && before.all(|it| it.starts_with(['&', '!']))
     }
 
-    /// Describes items that do not line up.
+    /// Describes a list item (`first`) whose value takes in the `items` below it, because they are indented further.
+    ///
+    /// The fix lines them up. It moves the first item if that is the one out of place, and otherwise the later ones.
     fn align(&self) -> JoinedItem {
         let is_first_misplaced = self.is_too_far_left();
         let (moved, width, message) = if is_first_misplaced {

@@ -88,6 +88,7 @@ pub(crate) struct JobRecipe {
 }
 
 impl JobRecipe {
+    /// Builds the help and the fix that turn a service which runs only once, such as a migration, into a Swarm job.
     pub(crate) fn new(service: &Named<Service>, context: &RuleContext) -> Self {
         let job =
             if service.is_global() { ServiceMode::GlobalJob } else { ServiceMode::ReplicatedJob };

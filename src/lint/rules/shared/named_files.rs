@@ -152,8 +152,10 @@ fn is_for_other_containers(text: &str) -> bool {
 
 /// Returns the lines of a text with their one-based numbers, each up to its first comment.
 fn without_comments(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    // Without an end, the mark is no comment, as in Caddy's `reverse_proxy /* app:80`.
+    // `/*` and the like start a comment only if the text also has their end. In Caddy's `reverse_proxy /* app:80`, it
+    // is a path.
     let blocks: Vec<_> = BLOCK_COMMENTS.into_iter().filter(|(_, end)| text.contains(end)).collect();
+    // The mark that will end the block comment which an earlier line has opened.
     let mut open_block: Option<&str> = None;
     (1..).zip(text.lines()).map(move |(number, mut line)| {
         if let Some(end) = open_block {
@@ -161,7 +163,7 @@ fn without_comments(text: &str) -> impl Iterator<Item = (usize, &str)> {
             (line, open_block) = (rest, None);
         }
 
-        // Later in a line, `--` without a space is more likely to start an option.
+        // A leading `--` starts a comment. Later in a line, and without a space, it is more likely an option.
         let mut code = if line.trim_start().starts_with("--") { "" } else { line };
         for mark in LINE_COMMENTS {
             code = &code[..comment_start(code, mark).unwrap_or(code.len())];

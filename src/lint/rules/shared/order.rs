@@ -54,14 +54,14 @@ impl Dependencies {
                 .extend(members.iter().map(|it| (full_name(&it.name, stack), first.clone())));
         }
 
-        // An address in a shared env file is only a guess, which is dropped if it makes a cycle, so stronger evidence
-        // goes first. The likely guesses show which database a migration needs. The others could make it wait for its
-        // own application, whose address is in the same file.
-        let (likely, others) = guesses(stack, calls).into_iter().partition(|it| it.is_likely);
+        // The rest are mostly guesses. A guess is dropped if it makes a cycle, so the stronger ones go first.
+        let (likely, doubtful) = guesses(stack, calls).into_iter().partition(|it| it.is_likely);
         found.add_unless_circle(likely);
         found.add_unless_circle(unnamed_needs(stack));
+        // The guesses so far show which database a migration needs. The doubtful ones could make it wait for its own
+        // application, whose address is in the same env file.
         found.add_migrations(stack);
-        found.add_unless_circle(others);
+        found.add_unless_circle(doubtful);
         found
     }
 
@@ -78,8 +78,8 @@ impl Dependencies {
             })
             .collect();
 
-        // Put both kinds of edges in one graph. An edge is in a circle if both its ends have the same circle number. A
-        // circle with a declared edge is `disputed`: one of its connections may contradict the declaration.
+        // First find the circles that have a declared edge. They are `disputed`, because one of their connections may
+        // contradict the declaration. An edge is in a circle if both its ends have the same circle number.
         let mut graph = Graph::default();
         let declared =
             self.needs.iter().flat_map(|(user, needed)| needed.iter().map(move |it| (user, it)));

@@ -25,10 +25,13 @@ pub(crate) struct DatabaseCallers<'a> {
 }
 
 impl DatabaseCallers<'_> {
-    /// Returns the services that call a `database` after the deploy or now.
+    /// Returns the names of the services that call a `database`, now or after the deploy. They have to wait while its
+    /// data is restored.
     pub(crate) fn of(&self, database: &str) -> BTreeSet<String> {
         let Self { diff, facts, dependencies } = *self;
+        // The stack files show the callers in this stack.
         let mut callers: BTreeSet<_> = dependencies.users_of(database).map(str::to_owned).collect();
+        // Rules can't read the variables of other stacks, so `facts` has the running callers from the whole swarm.
         callers.extend(facts.database_callers.get(database).into_iter().flatten().cloned());
         if let Some(running) = diff.running.service(database) {
             let specs = diff

@@ -18,7 +18,8 @@ const ADDRESS_WORDS: [&str; 8] =
 /// The words in the name of a service that copies the data of another.
 const REPLICA_WORDS: [&str; 5] = ["follower", "replica", "secondary", "slave", "standby"];
 
-/// Returns the key of each service that probably uses a data store of its stack, with the key of that store.
+/// Guesses which services use a data store of their stack, although no visible address shows that. Returns pairs of
+/// keys, with the user first and the store second.
 pub(super) fn probable_users(stack: &Stack) -> Vec<(&str, &str)> {
     let stores: Vec<_> =
         stack.services.iter().filter_map(|it| Some((it, store(it)?.kind))).collect();
@@ -28,6 +29,7 @@ pub(super) fn probable_users(stack: &Stack) -> Vec<(&str, &str)> {
 
     let mut pairs = Vec::new();
     for user in stack.services.iter().filter(|it| store(it).is_none()) {
+        // The names of the addresses whose values are unknown or secret, such as `DATABASE_URL: ${URL}`.
         let addresses = hidden_addresses(user);
         // An env file that we cannot read might have any address.
         let might_have_any_address = has_unknown_variable(user);
@@ -56,7 +58,8 @@ fn hidden_addresses(service: &Service) -> Vec<String> {
     names.filter(|name| ADDRESS_WORDS.iter().any(|it| name.contains(it))).collect()
 }
 
-/// Whether the name of an `address` mentions the service, the program or the kind of a store.
+/// Whether the name of a variable or secret with an `address`, in lower case, suggests that it leads to this `store`.
+/// It can mention the service, the program or the kind of store, as `postgres_host` and `database_url` do.
 fn names_store(address: &str, store: &Named<Service>, kind: Kind) -> bool {
     let general: &[&str] = match kind {
         Kind::Database => {

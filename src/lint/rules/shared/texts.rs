@@ -62,18 +62,20 @@ pub(crate) fn is_any(stack: &Stack, context: &RuleContext, is_so: impl Fn(&str) 
     stack.files.iter().any(|it| is_so(context.whole_text(it.document.root.span())))
 }
 
-/// Calls `each` for every variable in a string that may contain a default or an error message. It
-/// receives the variable, the string and the string's location.
+/// Calls `each` for the variables in those strings of the stack files that may have a default or an error message, as
+/// `${NAME:-default}` and `${NAME:?message}` do. It receives the variable, the string and the string's location.
 pub(crate) fn each_variable(
     stack: &Stack,
     context: &mut RuleContext,
     each: impl Fn(&VariableUse, &str, ValueLocation, &mut RuleContext),
 ) {
+    // Skip the walk if no file can have a `$`.
     if !hold(stack, b'$', context) {
         return;
     }
     self::each(stack, &mut |_, item| {
         let KeyOrText::Text(text, node) = item else { return };
+        // A default needs a `-` after the `$`, and an error message a `?`.
         if !text.split_once('$').is_some_and(|(_, rest)| rest.contains(['-', '?'])) {
             return;
         }

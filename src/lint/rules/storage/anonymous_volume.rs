@@ -175,7 +175,9 @@ fn holds_data(service: &Service, target: &str) -> bool {
     is_data_directory(target, &paths)
 }
 
-/// Suggests a name that is free, because a second user of a volume would share its files.
+/// Returns the help that gives the anonymous volume at `target` a name, such as `web-data` for `/data` in `web`.
+///
+/// The name must not be declared yet, because two users of one volume would share its files.
 fn help(service: &Named<Service>, target: &str, stack: &Stack) -> Help {
     let directory = target.rsplit(|it: char| !it.is_ascii_alphanumeric()).find(|it| !it.is_empty());
     let mut name = format!("{}-{}", service.name.value, directory.unwrap_or("data"));
@@ -183,7 +185,8 @@ fn help(service: &Named<Service>, target: &str, stack: &Stack) -> Help {
         name.push_str("-2");
     }
 
-    // Such a mount often only makes the image's files writable, and a name would keep them after an upgrade.
+    // With `read_only`, such a mount often only makes the image's own files writable. A named volume would keep the
+    // old ones after an upgrade.
     let condition =
         if is_true(&service.read_only) { " only if it holds no files of the image" } else { "" };
     // Replicas on one node would share a volume that they each had for themselves.

@@ -98,6 +98,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports the host directories that a service needs although it can move to a node that lacks them.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let can_move = stack.context.nodes.has_several_nodes_for(service);
+    // A task can't move if only one node suits it, or if its service is global.
     if can_move == HoldsOnNodes::No || may_be_global(service) {
         return;
     }
@@ -118,6 +119,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         }
     }
 
+    // A database's data directory gets other advice, because a node that has the same path still lacks the data.
     let data = source_of_data(service, stack);
     for (source, directory) in host_directories {
         let message = format!(

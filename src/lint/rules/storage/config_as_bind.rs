@@ -94,6 +94,7 @@ fn report(source: &Text, service: &Named<Service>, stack: &Stack, context: &mut 
             backticked_path(&source.value)
         )
     };
+    // A path that suggests credentials needs a secret instead of a config.
     let key = if PRIVATE.iter().any(|it| source.contains(it)) {
         "`secrets` with a file outside of Git"
     } else {

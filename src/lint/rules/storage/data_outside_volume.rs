@@ -87,11 +87,16 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
+/// Reports a known program whose data is on no mount, so that each new task starts without it.
+///
+/// The data directory can come from the command (*drives*, as in MinIO's `server /data`), from a variable such as
+/// `PGDATA`, or from the image's default. The service is skipped if its data may be somewhere else.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(known) = recognized_image(service).filter(RecognizedImage::is_keeper) else { return };
+    // The directory can depend on the version, and the date decides which one `latest` is.
     let known = known.as_of(stack.today);
 
-    // If the data directory is configurable, we can report only a service with no volumes at all.
+    // Our table has no data directory for some cluster stores, because it is configurable. Any volume may then hold it.
     if known.product.kind == Kind::Quorum
         && known.product.data.is_empty()
         && service.volumes.is_empty()
@@ -191,7 +196,10 @@ fn check_drives(
     }
 }
 
-/// Reports the `path` to which the setting at a `place` moves the data, if no mount keeps it.
+/// Reports a data directory that a setting chooses, such as `PGDATA: /pgdata`, if no mount keeps it. `place` is that of
+/// the setting.
+///
+/// It is only info if the program may create its data from mounted files at each start (`is_provisioned`).
 fn check_moved_directory(
     service: &Named<Service>,
     known: &RecognizedImage,
@@ -201,8 +209,9 @@ fn check_moved_directory(
 ) {
     // MinIO also takes URLs, lists and patterns such as `/disk{1...4}`.
     let is_one_directory = path.starts_with('/') && !path.contains([' ', '{']);
-    // The image's own `VOLUME` hides a mount further up, also for a directory below it.
     let data = known.program().data.iter().find(|it| known.data() == Some(it.path.as_str()));
+    // If the path is inside the image's own `VOLUME`, Docker mounts an anonymous volume there. That hides the mounts
+    // of parent directories. `is_plain` means that the image declares no `VOLUME`.
     let own_volume = data.filter(|it| !it.is_plain && path_contains(&it.path, path));
     let is_visible = |target: &&Text| own_volume.is_none_or(|it| path_contains(&it.path, target));
     let may_be_kept = mount_targets(service)
@@ -257,6 +266,8 @@ fn check_directories(
         program.other_storage.files.iter().any(|it| may_exist(service, it));
     let may_need_no_data =
         data.is_optional || may_have_other_storage || is_provisioned(service, known);
+    // Point at a mount that was probably meant for the data: one at a parent directory, or one at the data directory
+    // of another variant of the image (`former_data`).
     let is_former =
         |target: &&Text| program.former_data.as_deref() == Some(target.trim_end_matches('/'));
     let misplaced = mount_above(service, path).or_else(|| mount_targets(service).find(is_former));

@@ -70,12 +70,14 @@ pub(crate) const RULE: Rule = Rule {
 /// another entrypoint or command, the image's check might not run, so those are skipped.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(image) = resolved_image_text(service) else { return };
+    // A copy of the image in a private registry may have been changed.
     let Some(known) = recognized_image(service).filter(|it| !it.is_copy()) else { return };
     let Some(NeededPassword { server, variable, enough }) = &known.program().needs_password else {
         return;
     };
 
     // The image starts its server if there is no command, if that starts with an option, or if it names the server.
+    // MariaDB's `mariadbd` is also called `mysqld`.
     let first_word = service.command.iter().flatten().next().map(|it| it.value.as_str());
     let is_server = first_word
         .is_none_or(|word| word.starts_with('-') || [server.as_str(), "mysqld"].contains(&word));
@@ -86,6 +88,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     // Old images of PostgreSQL start without a password.
     let may_predate_requirement =
         known.product.speaks == "PostgreSQL" && may_predate_password(service, image);
+    // `enough` has patterns for the variables that satisfy the image, such as `POSTGRES_HOST_AUTH_METHOD=trust`.
     let has_password =
         service.environment.iter().any(|set| enough.iter().any(|pattern| may_match(set, pattern)));
     // An env file that could not be read may set the password.

@@ -76,6 +76,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports a config or a secret whose path is also needed as a directory, such as `target: /etc/app` next to a
 /// volume at `/etc/app` or `/etc/app/data`.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
+    // The paths that are compared below are those of Linux containers.
     if service.volumes.is_empty() || may_be_on_windows(service) {
         return;
     }
@@ -84,6 +85,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let configs = service.configs.iter().map(|it| ("config", it, config_path(it)));
     let secrets = service.secrets.iter().map(|it| ("secret", it, secret_path(it)));
     for (object, reference, file) in configs.chain(secrets) {
+        // Without a `target`, the file is named after its `source`.
         let Some(written) =
             reference.target.as_ref().or(reference.source.as_ref()).filter(is_known)
         else {
@@ -123,19 +125,22 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports a mount whose mount point a read-only directory of the repository lacks.
+/// Reports a mount inside a read-only bind mount whose source lacks the mount point, which Docker then can't create.
+///
+/// For example, `./site:/srv:ro` next to `cache:/srv/cache` fails unless the repository has `site/cache`.
 fn check_read_only(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let files = context.files();
+    // In the files of a commit, a directory only shows through the files below it.
     let exists = |path: &Path| {
         !files.size(path).is_err_and(|it| it.kind() == ErrorKind::NotFound)
             || !files.committed(path).is_empty()
     };
     let lacks = |outer: &Mount, point: &Path| {
         let directory = Path::new(text(outer.source.as_ref()));
-        directory.starts_with(&stack.working_dir)
-            && exists(directory)
-            && !exists(point)
-            && !files.is_ignored(point)
+        // Only a directory of the repository shows what the node has.
+        let is_in_repository = directory.starts_with(&stack.working_dir) && exists(directory);
+        // A path that Git ignores can be missing here, and still exist on the node.
+        is_in_repository && !exists(point) && !files.is_ignored(point)
     };
 
     for (inner, outer, _) in

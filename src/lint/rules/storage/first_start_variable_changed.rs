@@ -120,14 +120,13 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         };
 
         let has_unseen_variables = may_have_had_unseen_variables(service, change, old);
-        // A variable that the change adds only corrects a value if all old variables are known. Programs with a
-        // `first_start_store`, such as Keycloak, have no default password, so there it only replaces an older name.
+        // Adding a variable can correct a default password, but only a complete list of the old variables shows that.
+        // Programs with a `first_start_store`, such as Keycloak, have no default password to correct.
         let can_be_corrected = !has_unseen_variables && known.program().first_start_store.is_none();
+        let may_have_started = is_running || has_unseen_variables || could_start(&known, old);
         for name in &known.program().first_start {
             // A database that never started has no password to keep.
-            if is_password(name)
-                && !(is_running || has_unseen_variables || could_start(&known, old))
-            {
+            if is_password(name) && !may_have_started {
                 continue;
             }
             let changed = changed_variable(name, service, change, old, new);
@@ -135,20 +134,10 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 corrected_variable(name, service, &known, change, old).filter(|_| can_be_corrected)
             };
             let Some(span) = changed.or_else(corrected) else { continue };
-            // Undoing the last update brings back the value that the data still has. That only holds if the variable,
-            // the secrets and the place of the data all return to their earlier state. `path` is a path in the spec.
-            let is_value_or_data_setting = |path: &str| {
-                [
-                    &format!(".Env[{name}"),
-                    ".Secrets[",
-                    &format!(".Mounts[{}]", target.unwrap_or_default()),
-                    ".Env[PGDATA",
-                ]
-                .iter()
-                .any(|it| path.contains(it))
-            };
+            // Undoing the last update brings back the value that the data still has.
             let revert = facts.running.reverts.of(&service.name.value);
-            if revert.is_some_and(|it| it.restores(is_value_or_data_setting)) {
+            if revert.is_some_and(|it| it.restores(|path| affects_first_value(path, name, target)))
+            {
                 continue;
             }
 
@@ -166,6 +155,15 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             finding.help("make the same change in the running application before you deploy");
         }
     }
+}
+
+/// Whether the field of a spec at this `path` can set the variable `name`, or decides where the data with its first
+/// value is. `target` is that of the mount with the data.
+fn affects_first_value(path: &str, name: &str, target: Option<&str>) -> bool {
+    let variable = format!(".Env[{name}");
+    let mount = format!(".Mounts[{}]", target.unwrap_or_default());
+    let parts = [variable.as_str(), ".Secrets[", mount.as_str(), ".Env[PGDATA"];
+    parts.iter().any(|it| path.contains(it))
 }
 
 /// Whether a change keeps the `store` of the first values. With another one, the program starts from nothing.
@@ -213,10 +211,12 @@ fn changed_variable(
     Some(changed.name.span())
 }
 
-/// Returns the variable that a change adds for the setting `name`, if the program has started with a wrong value.
+/// Returns the place of a variable that a change adds to correct the setting `name`, which comes too late for data that
+/// exists already.
 ///
-/// That is the path of a secret, as in `POSTGRES_PASSWORD: /run/secrets/login`, or the default password, because the
-/// variable was absent or had a name that the program ignores. Any other value can be the one in the new secret.
+/// The program has started with a wrong value in two cases. It took the path of a secret for the value, as in
+/// `POSTGRES_PASSWORD: /run/secrets/login`. Or it used its default password, because the variable was absent or had a
+/// name that it ignores. Any other old value may be the same as that in the new secret.
 fn corrected_variable(
     name: &str,
     service: &Service,

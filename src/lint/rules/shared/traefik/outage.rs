@@ -47,12 +47,14 @@ impl Finding {
             return self.explain_logins(stack, routes);
         }
 
-        // An explained route gets no finding from `route-removed`, so this finding must be about a fault, and at least
-        // a warning. That rule's own findings carry the faults of their routes too, but are their effect, not their
-        // cause.
+        // The findings of `route-removed` have the faults of their routes too, but are their effect, not their cause.
+        if self.rule == route_removed::RULE.id {
+            return;
+        }
+        // An explained route gets no finding of its own, so only a warning or an error about a fault can stand for it.
         let can_explain =
             self.route_faults().next().is_some() && self.severity >= Severity::Warning;
-        if !can_explain || self.rule == route_removed::RULE.id {
+        if !can_explain {
             return;
         }
 

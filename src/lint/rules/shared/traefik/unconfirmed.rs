@@ -113,18 +113,18 @@ pub(crate) fn report(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    // Drop the names that have probably worked already. One of three things shows that: a service on the old side of
-    // the comparison has the name, a service of another stack on the swarm has it, or a *stranger* has it. That is a
-    // service in a stack which isn't known to share the swarm, or is a copy. A stranger with the same key as a service
-    // here doesn't count, because it may be a copy with the same typo.
+    // Drop the names that have probably worked already: those in the labels before the change, or in other stacks.
     let neighbors = stack.neighborhood();
     let old_labels_by_service = running_labels(diff);
     let mut working_names: BTreeSet<_> =
         old_labels_by_service.values().flatten().flat_map(Name::all_in).collect();
     new_names.retain(|name, _| {
-        !working_names.contains(name)
-            && neighbors.services(name.clone()).next().is_none()
-            && neighbors.strangers(name).all(|it| stack.service(&it.service.name).is_some())
+        let is_in_neighbor_stack = || neighbors.services(name.clone()).next().is_some();
+        // *Strangers* are the services of stacks that are copies, or aren't known to share the swarm. One with the same
+        // key as a service here doesn't count, because it may have copied the typo.
+        let is_in_unrelated_service =
+            || neighbors.strangers(name).any(|it| stack.service(&it.service.name).is_none());
+        !working_names.contains(name) && !is_in_neighbor_stack() && !is_in_unrelated_service()
     });
     if new_names.is_empty() {
         return;

@@ -32,8 +32,10 @@ pub(super) struct DataHomes<'a> {
 }
 
 impl<'a> DataHomes<'a> {
-    /// Finds the *homes* of a service with local data: the nodes on which its `old` spec last ran. Returns `None` if it
-    /// has no such data or can't move, or unless the swarm shows those nodes and where the `new` spec can run.
+    /// Finds the *homes* of a service with local data: the nodes on which its `old` spec last ran.
+    ///
+    /// Returns `None` if it has no such data, if it can't move, or if the swarm doesn't show where it has run and
+    /// where the `new` spec can run.
     pub(super) fn find(
         old: &ServiceSpec,
         new: &'a ServiceSpec,
@@ -65,7 +67,7 @@ impl<'a> DataHomes<'a> {
     /// If it can still use all homes, this checks whether it has moved earlier, and returns `false`, so that the caller
     /// looks for other risks.
     pub(super) fn check(&self, change: &Change, context: &mut RuleContext) -> bool {
-        let Some(home) = self.homes.iter().find(|it| self.is_closed(it)) else {
+        let Some(home) = self.homes.iter().find(|it| self.cannot_run_on(it)) else {
             self.check_past_move(context);
             return false;
         };
@@ -99,12 +101,14 @@ impl<'a> DataHomes<'a> {
         true
     }
 
-    /// Reports a service that already runs elsewhere, because it can no longer run where it did at first.
+    /// Reports a service that has left its data before this deploy: it runs on another node than its first tasks did,
+    /// and can't go back there. `homes` are the nodes on which it has run last.
     fn check_past_move(&self, context: &mut RuleContext) {
         let versions = self.running.versions();
-        let Some(task) = versions.original_tasks().find(|it| self.is_closed(&it.node)) else {
+        let Some(task) = versions.original_tasks().find(|it| self.cannot_run_on(&it.node)) else {
             return;
         };
+        // The spec that this task had shows which storage it left on its node.
         let earlier = self.running.made_from(versions.version_of(task));
         let storage = node_storage(&earlier, self.new, self.service, self.deployment.stack);
         let Some(NodeStorage { name, kind, .. }) = storage else { return };
@@ -118,7 +122,7 @@ impl<'a> DataHomes<'a> {
             self.state_of(&task.node)
         );
         let finding = self.report(&earlier, message, true, context);
-        // A report offers the comment by itself only if the finding fails the command.
+        // Reports suggest an ignore comment only for a finding that fails the command, so this help has to name it.
         let comment = acceptance::comment(&finding.name_in_comment());
         finding.help(
             Help::from(format!(
@@ -157,13 +161,13 @@ impl<'a> DataHomes<'a> {
     fn abandoned_nodes(&self) -> Vec<String> {
         let used: BTreeSet<_> = self.running.versions().served().map(|it| &it.node).collect();
         used.into_iter()
-            .filter(|it| self.is_closed(it))
+            .filter(|it| self.cannot_run_on(it))
             .map(|it| self.node_name(it).to_owned())
             .collect()
     }
 
     /// Whether the new spec cannot run on the node with this id.
-    fn is_closed(&self, node: &str) -> bool {
+    fn cannot_run_on(&self, node: &str) -> bool {
         !may_run_on(self.new, node, self.deployment.cluster)
     }
 

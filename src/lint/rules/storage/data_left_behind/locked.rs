@@ -20,10 +20,12 @@ const ACCEPTANCE_KEY: &str = "awaits-restore";
 /// The finding is at the database, or else at the first service of the `stack` that calls it.
 pub(super) fn check(lock: RestoreLock, diff: &Diff, stack: &Stack, context: &mut RuleContext) {
     let obeys_lock = match context.surroundings.method.release {
+        // A plain `docker stack deploy` starts all services.
         ReleaseMode::AtOnce => false,
-        // The repository deploys with `diff --script`. A `check --live` before that must not block a repair, so report
-        // the lock only if the user asks about the change.
+        // The repository deploys with `diff --script`. A `check --live` earlier in that job must not block a repair, so
+        // the lock is only reported if the user asks about the change, as with a plain `diff`.
         ReleaseMode::StepsOfDeployCommand => !context.change_facts().is_asked,
+        // This run is `diff --script` itself.
         ReleaseMode::StepsOfThisRun => true,
     };
     if obeys_lock {

@@ -205,6 +205,7 @@ fn predecessor<'a>(change: &Change, diff: &Diff<'a>) -> Option<&'a ServiceSpec> 
 /// If `db` becomes `till_db` together with its volume and its network, too much differs for `diff` to call it a rename.
 /// But it is the same program with data at the same path, and no service gets the old data.
 fn replaced_service<'a>(new: &ServiceSpec, diff: &Diff<'a>) -> Option<&'a ServiceSpec> {
+    // Without a mount for data, there is no need to visit the services of the swarm.
     data_mounts(new).next()?;
 
     let specs = || diff.specs.services.values();
@@ -226,10 +227,12 @@ fn replaced_service<'a>(new: &ServiceSpec, diff: &Diff<'a>) -> Option<&'a Servic
         old_program == new_program && has_left_stack(old) && leaves_data_at_same_path(old)
     };
     let candidates = diff.running.services.values().map(|it| &it.spec).filter(is_replaced);
+    // If several fit, take the one with the most similar name.
     candidates.min_by_key(|old| strsim::levenshtein(&old.name, &new.name))
 }
 
-/// Returns the service with the same key that has left another stack, if it has the same program or the same volumes.
+/// Returns the running service that has moved here from another stack, such as `shop_db` for a new `store_db`. It must
+/// have the same `key`, and the same program or the same volumes.
 fn in_other_stack<'a>(
     key: &str,
     new: &ServiceSpec,
@@ -240,22 +243,29 @@ fn in_other_stack<'a>(
     let program =
         |it: &ServiceSpec| image_repository_name(&it.task_template.container_spec.image).to_owned();
     diff.running.services.values().map(|it| &it.spec).find(|old| {
-        let Some(owner) = old.name.strip_suffix(key).and_then(|it| it.strip_suffix('_')) else {
+        let Some(old_stack) = old.name.strip_suffix(key).and_then(|it| it.strip_suffix('_')) else {
             return false;
         };
-        // A project that gets a new name usually renames its images too.
+        // A project that gets a new name usually renames its images too. Its volumes then still have the same keys and
+        // targets, as `shop_data` and `store_data` do.
         let has_same_volume = data_mounts(old).any(|before| {
-            let key = Namespace(owner).key_of(&before.source);
-            key.is_some()
+            let volume_key = Namespace(old_stack).key_of(&before.source);
+            volume_key.is_some()
                 && data_mounts(new).any(|it| {
-                    it.target == before.target && Namespace(diff.name).key_of(&it.source) == key
+                    it.target == before.target
+                        && Namespace(diff.name).key_of(&it.source) == volume_key
                 })
         });
-        let is_in_other_stack =
-            old.labels.get(NAMESPACE_LABEL).is_some_and(|it| it == owner && owner != diff.name);
+        let is_in_other_stack = old
+            .labels
+            .get(NAMESPACE_LABEL)
+            .is_some_and(|it| it == old_stack && old_stack != diff.name);
         let is_same_service = || program(old) == program(new) || has_same_volume;
-        let is_abandoned =
-            || facts.abandoned_stack.as_deref() == Some(owner) || has_left(key, owner, diff, stack);
+        // If the other stack still deploys the service, the new one is a second copy, and nothing has moved.
+        let is_abandoned = || {
+            facts.abandoned_stack.as_deref() == Some(old_stack)
+                || has_left(key, old_stack, diff, stack)
+        };
         is_in_other_stack && is_same_service() && is_abandoned()
     })
 }

@@ -74,13 +74,13 @@ pub(super) fn check(
     // A mount that seems to be gone may just be missing from the spec, because a variable decides its type.
     losses.retain(|loss| loss.after.is_some() || !has_unknown_mount);
 
-    // If no mount is lost, check whether the program's data directory has moved, as after a change of `PGDATA`. That
-    // needs all mounts of both versions: a spec omits one whose source is unknown, so the directory could look
-    // unmounted although it isn't. For the old version, a changed mount with `${` in its old value shows that.
+    // A spec omits a mount whose source is unknown. For the old spec, `${` in the old value of a mount shows that.
     let is_old_incomplete = change.fields.iter().any(|field| {
         let old = field.old.as_ref().and_then(|it| it.as_str());
         field.path.contains(".Mounts[") && old.is_some_and(|it| it.contains("${"))
     });
+    // If no mount is lost, the data directory may still have moved, as after a change of `PGDATA`. That test needs all
+    // mounts of both versions, or the directory could look unmounted although it isn't.
     if losses.is_empty() && !has_unknown_mount && !is_old_incomplete {
         let update = ServiceUpdate { change, service, old, new };
         losses.extend(
@@ -106,8 +106,8 @@ pub(super) fn check(
             _ => (format!("{subject} will start without its data{}", loss.reason), loss.help),
         };
 
-        // Undoing the last deploy is only info. After further deploys, the current storage may have a lot of data. The
-        // job of an older commit goes back too, but nobody has decided to.
+        // Undoing the last deploy on purpose is only info. `may_revert` is false if the return to the earlier storage
+        // may be an accident, as when the CI job of an older commit runs again.
         let undoes_last_deploy = reverted == Some(RevertedMove::Latest)
             && loss.destination.is_some()
             && context.change_facts().running.reverts.may_revert(&service.name.value);
@@ -273,6 +273,8 @@ fn advise_migration(loss: &mut Loss, old: &ServiceSpec, new: &ServiceSpec) {
 
     let (source, destination) = (backticked_path(&loss.storage), backticked_path(destination));
     loss.reason = format!(", unless you migrate it from {source} to {destination}");
+    // Some programs convert their data one version at a time, and `skipped` is the first version that is left out.
+    // For the others, only a dump gets the data across.
     loss.help = match jump.skipped {
         Some(step) => format!(
             "keep {source}, and deploy version {step} first to upgrade the data{}",
@@ -351,6 +353,7 @@ fn moved_directory<'a>(old: &ServiceSpec, new: &'a ServiceSpec) -> Option<Loss<'
 
     // A directory without a location is on no mount.
     let (reason, help): (_, Help) = match (old_directory.location(), new_directory.location()) {
+        // Unknown variables may make the two locations the same.
         (Some(old), Some(new)) if may_be_same_path(&old, &new) => return None,
         (None, _) => (
             ": the data is in the old task, and the new mount is empty".to_owned(),

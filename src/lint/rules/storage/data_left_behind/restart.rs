@@ -117,9 +117,9 @@ fn can_move(
         Some((schedule, scheduled)) => {
             let nodes: Vec<usize> =
                 schedule.candidates(scheduled).map(|it| it.node as usize).collect();
-            let leaves = !homes.is_empty() && nodes.iter().any(|it| !homes.contains(it));
+            let may_leave_homes = !homes.is_empty() && nodes.iter().any(|it| !homes.contains(it));
             // Without known tasks, assume that the data is on one node, so that a second candidate is a risk.
-            if leaves || nodes.len() > homes.len().max(1) {
+            if may_leave_homes || nodes.len() > homes.len().max(1) {
                 HoldsOnNodes::Yes
             } else {
                 HoldsOnNodes::No
