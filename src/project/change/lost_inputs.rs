@@ -347,7 +347,7 @@ fn lost_files(
 fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bool {
     let method = &deploy.source.method;
     let is_file = |path: &String| deploy.source.root.join(path) == file;
-    // Without `--env-file`, Compose reads `.env` only if that exists.
+    // Without `--env-file`, Compose reads `.env` only if that exists. A script that also loads it can still need it.
     let pipeline = method.pipeline.as_ref();
     let is_compose_default =
         pipeline.is_some_and(|it| !it.names_env_files && it.absent_env_files.iter().any(is_file));
@@ -357,7 +357,8 @@ fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bo
     }
 
     let name = file.file_name().unwrap_or_default().to_string_lossy();
-    // The test can be in any file that the deploy runs. The name of a run begins with the path of its first file.
+    // Look for a test such as `[ -f .env ]` in each file that the deploy runs or sources. `run` identifies the script,
+    // CI job or Make target that starts the deploy, and its first word is a path.
     let callers = deploy.source.routes.iter().filter_map(|it| it.run.split(' ').next());
     let sourced_files = method.loaded_env_files.files.iter().map(|it| it.path.as_str());
     callers.chain(deploy.script()).chain(sourced_files).any(|script| {
@@ -404,6 +405,7 @@ fn removed_script_still_called(
         return None;
     }
 
+    // A command in a document such as a README is only an example, and breaks no deploy.
     let is_still_called = current_files
         .paths()
         .iter()
@@ -436,17 +438,17 @@ fn fails_without(file: &Path, deploy: &StackDeploy, base: &dyn Files, checkout: 
 /// `export TAG=1` from the script while the stack still uses `${TAG}`.
 fn lost_variables(old: ReportedVersion, new: ReportedVersion) -> Vec<LostInput> {
     let method = &new.deploy.source.method;
-    // The deploy may get variables from a source that we can't read, such as an `.env` outside Git. Only its env files
-    // and loading steps are considered here.
+    // The deploy may get variables from a source that we can't read, such as an `.env` outside Git. A wrapper such as
+    // `doppler run`, which sets variables with unknown names, is left to `find_lost_inputs`.
     let has_unnamed_variables = false;
-    let loads_unread_file = method.absent_env_files().next().is_some()
+    let has_unreadable_source = method.absent_env_files().next().is_some()
         || method.loaded_env_files.sequence.has_unknown_source(has_unnamed_variables);
 
     let mut lost = Vec::new();
     for (name, is_set) in &new.report.variables {
-        // A variable also counts as set if the old script only read it, as in `docker run --env URL="$URL"`. It has
-        // then probably come from that source, and still does.
-        if loads_unread_file && old.deploy.source.method.read_variables.contains(name) {
+        // A variable that the old script only read, as in `docker run --env URL="$URL"`, has probably come from the
+        // unreadable source, and still does.
+        if has_unreadable_source && old.deploy.source.method.read_variables.contains(name) {
             continue;
         }
         let was_set = old.report.variables.get(name) == Some(&true);

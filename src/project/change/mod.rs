@@ -223,7 +223,7 @@ impl RepositoryChange {
         if !compares_whole_directory {
             self.broken.retain(|command| today.chosen.iter().any(|it| command.is_of(it)));
         }
-        // An edited file that seems to be for Compose must leave "Not checked" before it can get a finding.
+        // A changed file under "Not checked" can get a finding, so first take out those that seem to be for Compose.
         self.set_aside_local_files(request, project);
         self.loose = self.loose_findings(request, today, project);
     }
@@ -307,11 +307,8 @@ impl RepositoryChange {
         Ok(())
     }
 
-    /// Compares how each stack is deployed in the first base and `today`, and raises its relation if that differs, as
-    /// when a script passes another variable. Then marks the bystanders.
-    ///
-    /// In between, this corrects the assumptions of `check` that the base disproves, such as that two stacks with the
-    /// same port are on different swarms.
+    /// Completes `relations`, which say how closely the change affects each stack, by comparing how it is deployed in
+    /// the first base and `today`. For example, a stack is affected if its script passes another variable.
     fn relate_to_first_base(&mut self, today: &mut StacksToCheck) {
         let Some(base) = self.bases.first_mut() else { return };
         let relations_by_deploy = base.relations(today, &self.paths);
@@ -319,22 +316,23 @@ impl RepositoryChange {
             *relation = by_deploy.max(*relation);
         }
 
+        // An unaffected stack is the same in both trees, so the base need not parse it again.
         base.reuse(today, |index| self.relations[index] == ChangeProximity::Unaffected);
+        // Correct the guesses of `check` that the other version disproves, such as that two stacks with the same port
+        // are on different swarms.
         disputed_ports::mark_disputed_ports(base, today, &self.relations);
         renamed_images::share_with_base(base, today, &self.relations);
         withdrawn_assumptions::withdraw_from_edited(base, today, &self.relations);
 
-        // A stack that is already a bystander differs in one of its own inputs. So might the stacks that are not
-        // chosen, because their inputs were not compared.
+        // `add_bystanders` may only skip other swarms if no input of their stacks has changed. One has for a stack that
+        // is already a bystander, and the inputs of the stacks that are not chosen were not compared.
         self.only_neighbors_differ &=
             today.others.is_empty() && !self.relations.contains(&ChangeProximity::Bystander);
         self.add_bystanders(today);
     }
 
-    /// Makes each unaffected stack a bystander, so that it is checked for new findings such as a port that a changed
-    /// stack now takes. This spares a stack that is known to be on another swarm than all changed stacks.
-    ///
-    /// A stack that is not part of the commit becomes unaffected, whatever its relation was.
+    /// Marks the *bystanders*: the unchanged stacks that must still be checked, because a changed stack can give them a
+    /// new finding, as when it takes their port.
     fn add_bystanders(&mut self, today: &StacksToCheck) {
         // Both versions count, because the change can move a stack to another swarm.
         let mut changed_deploys: Vec<&StackDeploy> = Vec::new();
@@ -346,11 +344,12 @@ impl RepositoryChange {
         }
 
         for (relation, deploy) in self.relations.iter_mut().zip(&today.chosen) {
+            // An untracked stack that no script deploys is not part of the commit, so its findings don't count.
             if self.paths.leave_out(deploy) {
                 *relation = ChangeProximity::Unaffected;
                 continue;
             }
-            // Another swarm is only out of reach if the stack's own inputs are known to be unchanged.
+            // A stack on another swarm than all changed ones needs no check, unless its own inputs may have changed.
             let is_out_of_reach = self.only_neighbors_differ
                 && changed_deploys.iter().all(|it| it.site().is_apart_from(deploy.site()));
             if !is_out_of_reach {

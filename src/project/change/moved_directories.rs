@@ -54,10 +54,11 @@ fn replaced_sources<'a>(diff: &Diff<'a>) -> BTreeSet<(&'a str, &'a str)> {
         let is_dropped = |mount: &Mount| binds(new).all(|it| it.source != mount.source);
         for old in predecessors {
             for before in binds(old).filter(|it| is_dropped(it)) {
-                // Without a common name, only the same target links two mounts.
-                let successors = binds(new)
-                    .filter(|after| namesake.is_some() || after.target == before.target)
-                    .filter(|_| data_mounts(old).any(|it| it == before));
+                let may_have_data = || data_mounts(old).any(|it| it == before);
+                // If the two services have different names, only the same target suggests that a mount has moved.
+                let may_replace =
+                    |after: &Mount| namesake.is_some() || after.target == before.target;
+                let successors = binds(new).filter(|it| may_replace(it) && may_have_data());
                 pairs.extend(successors.map(|it| (before.source.as_str(), it.source.as_str())));
             }
         }

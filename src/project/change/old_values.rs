@@ -47,12 +47,12 @@ struct ExplainedValue {
 /// Returns the running values of the environment variables that a change edits, as far as a report may show them.
 ///
 /// A running value could be a password that was never in the repository, so only the parts that a commit has are shown.
-/// The change must have been `judged` on the swarm as it was read.
+/// `judged` must have the values as they were read from the swarm, before any of them is hidden.
 pub(super) fn of(judged: ReportableChange, show_secrets: bool) -> OldValues {
     let histories = judged.outcome.report.change.iter().flat_map(|it| it.running.services.values());
     let committed: BTreeSet<&CommittedValue> =
         histories.flat_map(|it| &it.committed_values).collect();
-    // The values of earlier stack files need no commit to explain them.
+    // If the old side comes from stack files instead of a swarm, its values need no commit to explain them.
     let Some(diff) = judged.outcome.diff.as_ref().filter(|it| it.running.is_real_swarm()) else {
         return OldValues::new();
     };
@@ -155,7 +155,7 @@ fn explain(
     for (variable, range) in committed.variables.iter().zip(committed.ranges_in(&text)?) {
         let value = &text[range.clone()];
         let is_committed = variable.public_value.as_deref() == Some(value);
-        // `VERIFY_TOKEN=false` only sounds secret.
+        // The value of a switch such as `VERIFY_TOKEN=false` can be shown, although its name sounds secret.
         let is_switch = is_secret_name(&variable.name) && is_switched(&variable.name, value);
         // Even a committed value stays hidden if it is also a part of a password in the swarm.
         let is_public = (is_committed || is_switch)
@@ -163,8 +163,8 @@ fn explain(
         if is_public || value.is_empty() {
             continue;
         }
-        // If the new value gets the same text from the same variable, it is masked only as far as it is there. A
-        // variable with a name such as `DB_PASSWORD` is always hidden.
+        // A `private` part is hidden. An `unchanged` one is in the new value too, so both sides mask it in the same
+        // way. A variable with a name such as `DB_PASSWORD` is always private.
         let is_unchanged = today(variable).is_some_and(|it| it == value)
             && variables_in(field, judged).any(|it| *it == variable.name)
             && !is_secret_name(&variable.name);

@@ -310,6 +310,7 @@ impl StackReport {
             names.extend(assigned_names.filter(is_used_by_stack));
         }
 
+        // The user can state an earlier value with `diff --was`.
         names.retain(|it| !deploy.options.earlier_values.contains_key(it));
         // If the change adds `${TAG}` to the stack, the earlier value of `TAG` does not matter.
         if !names.is_empty() {

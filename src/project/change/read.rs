@@ -27,7 +27,8 @@ impl<T> OrLog<T> for io::Result<T> {
     }
 }
 
-/// Returns the result of reading `path`, or `None` if that failed. A file that only one version has is not logged.
+/// Returns the content that reading `path` gave, or else logs the error and returns `None`. An absent file is not
+/// logged, because it is normal that only one version of a repository has a file.
 pub(super) fn if_readable(result: io::Result<Vec<u8>>, path: &Path) -> Option<Vec<u8>> {
     let log = |error: &io::Error| {
         let is_absent = matches!(

@@ -23,6 +23,7 @@ impl StackImpact {
         inputs: &DeployInputs,
         workspace: &Workspace,
     ) -> Vec<String> {
+        // With `--resolve-image changed` or `never`, Docker doesn't look up the new digest of an unchanged tag.
         let keeps_digests = matches!(
             inputs.deploy.flags().resolve_image,
             Some(ResolveImage::Changed | ResolveImage::Never)

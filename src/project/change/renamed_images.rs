@@ -12,9 +12,11 @@ use crate::change::base::{ChangeBase, Predecessor};
 use crate::deploy::footprint::{Footprint, LoadPurpose};
 use crate::deploy::report::StacksToCheck;
 
-/// Copies today's images of each edited stack to its version in the `base`, as `later_images`. Both sides then make the
-/// same guess about which stacks are copies of each other. `relations` has an entry for each of `today`'s chosen
-/// stacks.
+/// Copies today's images of each edited stack to its version in the `base`, as `later_images`. `relations` has an entry
+/// for each of `today`'s chosen stacks.
+///
+/// Two stacks with the same services and images are taken for copies on different swarms, whose ports don't conflict.
+/// Both sides must make that guess with the same images, or renaming an image would make such conflicts look new.
 pub(super) fn share_with_base(
     base: &mut ChangeBase,
     today: &StacksToCheck,

@@ -69,9 +69,10 @@ impl PartialEq for Setting {
 impl WrittenStack {
     /// Merges the files of a stack, so that a service that both `base.yml` and `prod.yml` declare is one object.
     pub fn of(stack: &Stack, sources: &Sources) -> Self {
-        let mut written =
-            Self { marks: stack.unknown.substitution_markers.clone(), ..Self::default() };
+        let placeholders = stack.unknown.substitution_markers.clone();
+        let mut written = Self { marks: placeholders, ..Self::default() };
         for file in &stack.files {
+            // The lines that could not be parsed are missing from the result.
             written.is_partial |= !file.document.errors.is_empty();
             for section in SECTIONS {
                 let objects = file.document.root.get(section).and_then(Node::as_map);

@@ -86,8 +86,10 @@ impl ChangedDeploy<'_> {
                 .or_insert_with(|| self.edits_below(&source, old, MAX_FILES));
             for path in &*edited_files {
                 let target = target_of(path, &source, mount);
-                let init_scripts = edits.edited_init_scripts.get(&service.name.value);
-                if init_scripts.is_some() && script_name(&target).is_some() {
+                // The init scripts that a database will not run are reported separately.
+                let has_skipped_scripts =
+                    edits.edited_init_scripts.contains_key(&service.name.value);
+                if has_skipped_scripts && script_name(&target).is_some() {
                     continue;
                 }
                 let is_single_file_mount = *path == source;
@@ -98,14 +100,15 @@ impl ChangedDeploy<'_> {
                     path,
                     tree: new,
                 };
-                let is_comment = file.is_config() && differs_only_in_comments(path, old, new);
-                if is_comment {
+                // An edited comment changes no setting, so it doesn't matter whether the service reads it.
+                if file.is_config() && differs_only_in_comments(path, old, new) {
                     continue;
                 }
 
                 let shown_path = self.shown_path(path.clone());
                 let name = &service.name.value;
-                // The new tasks read the file. If no spec changes, that is all that the change does.
+                // A service that uses the commit or the time restarts with each deploy, and then reads the file. The
+                // file is only listed if the diff is empty, because the change would then seem to do nothing.
                 if always_restarted.contains(name) {
                     edits.restarts_with_mounted_edit = true;
                     if diff.is_empty() {
@@ -134,8 +137,10 @@ impl ChangedDeploy<'_> {
         edits
     }
 
-    /// Returns the names of the bind-mounted init scripts that differ from the tree `old`, by the key of each database that
-    /// will not run them.
+    /// Returns the names of the bind-mounted init scripts that differ from the tree `old`, by the key of each database
+    /// that will not run them.
+    ///
+    /// An image such as `postgres` runs the scripts in `/docker-entrypoint-initdb.d` only if it finds no data.
     fn edited_init_scripts(
         &self,
         stack: &Stack,
@@ -144,7 +149,7 @@ impl ChangedDeploy<'_> {
     ) -> BTreeMap<String, Vec<String>> {
         let mut edited = BTreeMap::<_, Vec<_>>::new();
         for service in &stack.services {
-            let skips_them = || {
+            let skips_scripts = || {
                 let new = diff.specs.services.get(&service.name.value);
                 let running = new.and_then(|it| diff.running.service(&it.name));
                 running
@@ -153,10 +158,13 @@ impl ChangedDeploy<'_> {
             };
             let mounts = service.volumes.iter();
             for mount in mounts.filter(|it| text(it.target.as_ref()).starts_with(INIT_DIRECTORY)) {
-                let Some(source) = self.source_of(mount, Some(old)).filter(|_| skips_them()) else {
+                // Only a mount from the repository can be compared.
+                let Some(source) = self.source_of(mount, Some(old)) else { continue };
+                if !skips_scripts() {
                     continue;
-                };
+                }
                 let paths = self.edits_below(&source, old, MAX_FILES);
+                // A deleted script has no size, and is not expected to run.
                 for path in paths.iter().filter(|it| self.tree().size(it).is_ok()) {
                     if let Some(name) = script_name(&target_of(path, &source, mount)) {
                         edited.entry(service.name.value.clone()).or_default().push(name.to_owned());

@@ -46,12 +46,18 @@ impl Withdrawal {
         if rejections_without_assumptions(&old, &new, stack).is_empty() {
             return None;
         }
-        Some(Self { old_index, new_index, withdrawn_assumptions: unearned_excuses(&old, &new) })
+        Some(Self {
+            old_index,
+            new_index,
+            withdrawn_assumptions: unsupported_assumptions(&old, &new),
+        })
     }
 }
 
-/// Withdraws the assumptions of each edited stack that has [`rejections_without_assumptions`], so that these are reported
-/// as errors.
+/// Makes a report show an error if an edit gets a working stack rejected by Docker.
+///
+/// If Docker rejects a file, `check` may lower the error by guessing that another file or a step of the deploy repairs
+/// it. This withdraws such guesses from each edited stack whose old version has worked without them.
 pub(super) fn withdraw_from_edited(
     base: &mut ChangeBase,
     today: &mut StacksToCheck,
@@ -95,13 +101,14 @@ pub fn rejections_without_assumptions(
 ) -> Vec<Finding> {
     // If `rewritten-by` names a program, the user has confirmed that it changes the files.
     let has_declared_step = new.deploy.source.rendering.rewritten_by.is_some();
-    let withdrawn_assumptions = unearned_excuses(old, new);
+    let withdrawn_assumptions = unsupported_assumptions(old, new);
     let relies_on_guess =
         withdrawn_assumptions.iter().any(|it| it.applies(&stack.unknown, &stack.env_placeholders));
     if !relies_on_guess || has_declared_step {
         return Vec::new();
     }
-    // The old version disproves nothing if the change itself can have added the help that the new one needs.
+    // The old version disproves nothing if the change also alters the deploy, for example by adding a step that may
+    // repair the files, or moves the missing declarations to another file.
     if !is_deployed_alike(old, new) || moves_missing_pieces(old, new, stack) {
         return Vec::new();
     }
@@ -112,30 +119,35 @@ pub fn rejections_without_assumptions(
         return rejections;
     }
 
-    // That the swarm lacks an external object doesn't show that the files need repairing.
+    // If Docker rejects the old files too, the guess is probably right. A missing external object doesn't count,
+    // because it is no fault of the files.
     let old_rejections = rejections_without(&withdrawn_assumptions, old);
-    let already_needed_help =
+    let was_already_rejected =
         old_rejections.iter().any(|it| !rules::id::MISSING_EXTERNAL_OBJECTS.contains(&it.rule));
-    if already_needed_help {
+    if was_already_rejected {
         return Vec::new();
     }
     let are_new = FindingTally::of(&old_rejections).lacks(rejections.iter());
     rejections.into_iter().zip(are_new).filter_map(|(it, is_new)| is_new.then_some(it)).collect()
 }
 
-/// Returns the assumptions for which neither the `old` version nor an edit of the deploy is evidence.
+/// Returns the guesses that must not excuse an error in the `new` version of a stack, because neither the `old` version
+/// nor an edit of the deploy script supports them.
 ///
-/// For example, if one secret file has always existed only on the server, a second one probably does too.
-fn unearned_excuses(old: &DeployInputs, new: &DeployInputs) -> Vec<WithdrawableAssumption> {
+/// One guess is that a missing file exists where the stack is deployed. It is supported if the old version already
+/// lacked a file: if one secret file exists only on the server, a second one probably does too.
+fn unsupported_assumptions(old: &DeployInputs, new: &DeployInputs) -> Vec<WithdrawableAssumption> {
     let is_script_edited = |script: &str| is_edited(script.as_ref(), old, new);
     let has_evidence =
         |withdrawable_assumption: WithdrawableAssumption| match withdrawable_assumption {
-            // The evidence would be that Docker rejects the old version, which `rejections_without_assumptions` tests.
+            // The guess that the deploy repairs the files is only supported if Docker rejects the old ones too, which
+            // `rejections_without_assumptions` tests.
             WithdrawableAssumption::Repaired => false,
             WithdrawableAssumption::FileElsewhere => {
                 let already_lacked_file = !old.deploy.source.unknown.files.guessed.is_empty();
                 already_lacked_file || new.deploy.script().is_some_and(is_script_edited)
             }
+            // The guess that a step of the deploy fills in the placeholders of an env file.
             WithdrawableAssumption::FilledIn => {
                 let already_had_placeholders =
                     !old.deploy.source.method.env_placeholders.0.is_empty();

@@ -95,7 +95,8 @@ impl OldFiles {
         let mut prepared = analysis::prepare(&mut sources, context);
 
         let mut secrets_to_mask = secrets(inputs, &sources, &prepared.stack, depth);
-        // Usually both sides have the same values from the shell, and the new side masks them.
+        // Usually both sides have the same values from the shell, and the new side masks them. With `diff --was`, this
+        // side has values of its own, which it must mask itself.
         if depth == PreparationDepth::Secrets && !inputs.deploy.source.shell_values.is_empty() {
             secrets_to_mask.private = prepared.private_text(&sources, None);
         }
