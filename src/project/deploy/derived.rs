@@ -130,7 +130,8 @@ impl StackDeploy {
         self.options.has_known_inputs = true;
 
         let source = self.own_source();
-        // A file that the repository doesn't deploy may run on several nodes, even if nothing there suggests it.
+        // `is_complete` lets rules infer a single node from a repository that shows no sign of a second one. That says
+        // nothing about a file that the repository doesn't deploy.
         source.node_signs.is_complete = source.evidence == DeployEvidence::Deployed;
         // The guesses about what the deploy supplies are dropped. What stays is true whoever names the files.
         let guessed = std::mem::take(&mut source.unknown);
@@ -166,7 +167,10 @@ impl StackDeploy {
         self
     }
 
-    /// Leaves out the facts that only matter to other stacks, given the variables and objects that this one `may_use`.
+    /// Drops what the deploy script does only for other stacks, so that two versions of a deploy can be compared
+    /// without it. `may_use` says whether this stack may use a variable or an object with a given name.
+    ///
+    /// For example, an edit of `export BLOG_TAG=2` is then no difference for a stack that never mentions `BLOG_TAG`.
     pub(crate) fn used_part(mut self, may_use: impl Fn(&str) -> bool) -> Self {
         let used = self.own_source();
         used.deploy_time_variables.names.retain(|name| may_use(name));

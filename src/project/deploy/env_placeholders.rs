@@ -12,7 +12,8 @@ use crate::deploy::{InputError, StackDeploy, Workspace, full_path};
 use crate::repository::discovery::env_files_in;
 use crate::repository::disk::normalize_path;
 
-/// Adds the placeholders that discovery has found, and those that the settings declare.
+/// Records in the `environment` which values of env files have placeholders, as `REGION={{ region }}` does, and makes
+/// a variable unknown if the deploy fills in its value. The placeholders come from discovery and from the settings.
 pub(super) fn with_env_placeholders(
     environment: Environment,
     deploy: &StackDeploy,

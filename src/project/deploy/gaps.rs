@@ -43,22 +43,25 @@ impl DeployInputs {
         self.add_unknown_variables(stack, &mut gaps);
         self.add_cuts(stack, sources, &mut gaps);
         gaps.add(GapKind::NewerEngine, engines::beyond_tables(stack).map(|it| it.to_string()));
+        self.add_guessed_name(stack, sources, &mut gaps);
+        gaps
+    }
 
-        // The name of the stack prefixes those of its objects, as in `shop_web`, so a wrong guess can matter. Two flags
-        // describe it: `is_name_inferred` says that it comes from a path, and `unknown.name` that we treat it as a
-        // guess, which we don't if all inputs count as known. An inferred name that makes a service's name too long is
-        // a gap even then. Any other guess is a gap too, but a minor one unless the files depend on the name or there
-        // are running services to match.
+    /// Adds an entry under "Not checked" if the name of the stack is only a guess. It prefixes the names of the stack's
+    /// objects, as in `shop_web`, so a wrong guess can hide a problem.
+    fn add_guessed_name(&self, stack: &Stack, sources: &Sources, gaps: &mut Gaps) {
+        // A name that comes from a path can make a service's name too long. That is listed even if all inputs count as
+        // known, in which case `unknown.name` is not set.
         if stack.unknown.is_name_inferred && has_overlong_name(stack, &self.name) {
             gaps.add(GapKind::StackName, [Gap::from(&self.name)]);
         } else if stack.unknown.name {
             let knows_services = self.cluster.as_ref().is_some_and(|it| it.services.is_some());
-            // A minor gap is unlikely to hide a failure, and sorts last.
+            // The guess is unlikely to hide a failure if no running services are matched by name, and the files don't
+            // depend on the name.
             let is_minor = !knows_services && !depends_on_name(stack, sources);
             let weight = if is_minor { GapWeight::Minor } else { GapWeight::Usual };
             gaps.add(GapKind::StackName, [Gap { weight, ..Gap::from(&self.name) }]);
         }
-        gaps
     }
 
     /// Adds the limits that the rules have run into. The gaps name the stack by its first file.
@@ -125,7 +128,8 @@ impl DeployInputs {
             return;
         }
 
-        // Unless the user asks for the rule with `--select`, this is a minor gap, and needs an inventory to point to.
+        // The entry names the inventory, where the user can describe the firewalls. Unless `--select` asks for the
+        // rule, the entry is minor, and is left out if there is no inventory.
         match &self.deploy.swarm.nodes {
             Some(inventory) => {
                 let weight =

@@ -38,6 +38,7 @@ pub(super) fn of_deploy(
         }
         values.insert(name, value);
     }
+    // The user can ask to see the values of an ignored file, but the generated keys in it stay hidden.
     hide_keys_of_shown_files(deploy, workspace);
     values
 }
@@ -127,6 +128,7 @@ impl IgnoredText {
             let local = strict.with_local_env_files(&*workspace.files);
             // These values are only collected. Masking them in all output would also hide a host name of plain words.
             let loaded = in_local_files(&strict, local.as_ref(), workspace);
+            // The same goes for files such as that of `--env-file`: with empty sources, `of_deploy` doesn't mask them.
             let named = of_deploy(&deploy.without_nodes(), None, workspace, &Sources::default());
             for (name, value) in loaded.into_iter().chain(named) {
                 text.add_variable(name, value);

@@ -90,12 +90,12 @@ impl StackDeploy {
         environment: Environment,
         files: &Sources,
     ) -> Environment {
-        // A comparison with a saved snapshot has no live swarm, and sets `ReadIfIgnored` instead.
+        // Only a comparison with a swarm needs this. One with a saved snapshot sets `ReadIfIgnored` instead of `live`.
         let is_compared = self.swarm.live.is_some()
             || self.options.absent_env_files == AbsentEnvFiles::ReadIfIgnored;
-        let loads_unknown_file =
-            self.source.method.loaded_env_files.sequence.0.contains(&EnvLoading::UnknownFile);
-        // In these cases, the user supplies the values.
+        let loadings = &self.source.method.loaded_env_files.sequence.0;
+        let loads_unknown_file = loadings.contains(&EnvLoading::UnknownFile);
+        // The unknown file doesn't matter if the user supplies the values, in this shell or with `--env-file`.
         let has_values = self.options.strict
             || self.options.has_only_given_variables
             || !self.source.env_files.is_empty();

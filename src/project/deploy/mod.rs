@@ -149,8 +149,12 @@ impl StackDeploy {
         Arc::make_mut(&mut self.source)
     }
 
-    /// Sets the absolute path of the inventory: the one in the settings, or else the nearest to `directory`. That can be
-    /// named after its environment.
+    /// Finds the inventory that describes this deploy's nodes, and sets its absolute path. The first of these applies:
+    ///
+    /// 1. `nodes` in the stack's own entry of the settings, which can also say that it has no inventory.
+    /// 2. The general setting `nodes`.
+    /// 3. A file that is named after the stack's environment, such as `nodes.staging.yml`.
+    /// 4. The inventory that is nearest to `directory`.
     pub fn find_nodes(
         &mut self,
         directory: &Path,
@@ -172,6 +176,7 @@ impl StackDeploy {
             self.swarm.inventory_choice = InventoryChoice::Nearest;
             inventories.search(directory, None, files)
         };
+        // The search can also end at a file that it has skipped, such as another tool's `nodes.yml`.
         (self.swarm.nodes, self.swarm.skipped_nodes) = match found.transpose() {
             Ok(nodes) => (nodes, None),
             Err(skipped) => (None, Some(skipped)),

@@ -17,8 +17,8 @@ use crate::repository::discovery::Origin;
 use crate::repository::discovery::{DeploySite, Home, NeighborCandidate, related_stacks};
 use crate::repository::disk::{absolute, is_handed_over, path_for_display};
 
-/// Gives each `chosen` deploy its neighbors, and its place in the simulation that it shares with them. `others` are
-/// the remaining stacks of the repository.
+/// Gives each `chosen` deploy its *neighbors*, which are the other stacks on its swarm, and its place in the simulation
+/// that it shares with them. `others` are the remaining stacks of the repository.
 ///
 /// Returns the chosen stacks that were parsed on the way, by index, so that their check need not parse them again.
 /// Unreadable stacks are skipped here, and reported when they are checked.
@@ -28,6 +28,7 @@ pub fn link(
     workspace: &Workspace,
 ) -> BTreeMap<usize, LoadedStack> {
     environments::mark_shared_inventories(chosen, others);
+    // A single stack has no neighbors.
     if chosen.len() + others.len() < 2 {
         return BTreeMap::new();
     }

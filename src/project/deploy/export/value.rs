@@ -90,7 +90,7 @@ pub(super) fn command(words: Vec<String>) -> Item {
     Item::Raw(inline)
 }
 
-/// Returns a double-quoted YAML string.
+/// Returns `text` as a double-quoted YAML string. Outside printable ASCII, only letters and digits stay unescaped.
 pub(super) fn quoted(text: &str) -> String {
     let mut out = String::from('"');
     let has_command = stream::has_command(text);
@@ -100,7 +100,7 @@ pub(super) fn quoted(text: &str) -> String {
             '\n' => out.push_str("\\n"),
             '\r' => out.push_str("\\r"),
             '\t' => out.push_str("\\t"),
-            // A CI runner would obey `##[name]`.
+            // If the file is printed in CI, a runner would obey `##[name]` as a command, so the second `#` is escaped.
             '#' if has_command && out.ends_with('#') => out.push_str("\\x23"),
             ' '..='~' => out.push(c),
             _ if c.is_alphanumeric() => out.push(c),

@@ -94,22 +94,22 @@ impl ExtractedVariables {
     ///
     /// Passwords that could occur in other text by chance are not searched for.
     pub(super) fn start_replacing_everywhere(&mut self) -> bool {
-        // A password such as `postgres` or `shop-admin` can also be the name of something.
-        let is_word =
-            |value: &str| value.chars().all(|c| c.is_ascii_lowercase() || "_-".contains(c));
-        // Even a short or lowercase password can be unmistakable, unless a service's name or image contains it.
-        let is_distinctive = |value: &str| {
-            secret::is_distinctive(value) && !self.public_names.iter().any(|it| it.contains(value))
+        let is_unmistakable = |password: &str| {
+            // A plain word that only its name marks as a password is too weak a match. `SNMP_COMMUNITY=public` must not
+            // turn the path `/app/public` into that variable, which would also give it away.
+            if !self.detected.contains(password) && password.chars().all(char::is_lowercase) {
+                return false;
+            }
+            // A long password hardly occurs by chance, unless it is also a name, as `postgres` or `shop-admin` can be.
+            let may_be_name = password.chars().all(|c| c.is_ascii_lowercase() || "_-".contains(c));
+            if password.len() >= MIN_SEARCHED && !may_be_name {
+                return true;
+            }
+            // Any other must look like a real secret, and not be a part of a service's name or image.
+            secret::is_distinctive(password)
+                && !self.public_names.iter().any(|it| it.contains(password))
         };
-        // `SNMP_COMMUNITY=public` must not turn the path `/app/public` into that variable, which would also give it away.
-        let is_guessed_word = |value: &String| {
-            !self.detected.contains(value) && value.chars().all(char::is_lowercase)
-        };
-        let found = self
-            .names
-            .keys()
-            .filter(|it| !is_guessed_word(it))
-            .filter(|it| (it.len() >= MIN_SEARCHED && !is_word(it)) || is_distinctive(it));
+        let found = self.names.keys().filter(|it| is_unmistakable(it));
         // `private` is `None` with `--show-secrets`, which leaves all values in the file.
         let of_process =
             if self.private.is_some() { stream::secrets_of_process() } else { Vec::new() };
@@ -235,9 +235,11 @@ impl ExtractedVariables {
     /// Returns `value` with each password replaced by `${VARIABLE:?}`, which fails the deploy if it is unset. Any
     /// other `$` is doubled, so that Docker does not interpolate it.
     ///
-    /// `name` is the key that has this value, or empty for a word of a command. `ranges` are the byte ranges of the
-    /// passwords that the caller has already found, `guess` is one that only its name suggests, and `private` are those of
-    /// the other text that might be a key.
+    /// `name` is the key that has this value, or empty for a word of a command. The other arguments are byte ranges:
+    ///
+    /// - `ranges` has the passwords that the caller has already found.
+    /// - `guess` is a value that only a vague name such as `ACCESS_CODE` marks as a password.
+    /// - `private` has other text that might be a token or a key.
     fn replace(
         &mut self,
         name: &str,
@@ -256,8 +258,10 @@ impl ExtractedVariables {
         );
         // A range that is out of bounds or splits a character cannot be replaced.
         ranges.retain(|range| !range.is_empty() && value.get(range.clone()).is_some());
+        // `detected` leaves out the guess, because a guessed plain word must not be searched for in other values.
         self.detected.extend(ranges.iter().chain(private).map(|it| value[it.clone()].to_owned()));
         ranges.extend(guess.filter(|it| !it.is_empty()));
+        // The values from Git-ignored env files are replaced too.
         let all = pieces::merged([&ranges[..], private, &self.ignored_parts(value)].concat());
 
         let mut text = String::new();

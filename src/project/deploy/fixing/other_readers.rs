@@ -124,6 +124,7 @@ impl LiteralReader {
         // Compose removes the quotes of an `env_file` when it prints the stack.
         let is_passed_whole = !source.method.is_rendered_by_compose()
             && inputs.service_env_files(&stack).iter().any(|it| real_path(it) == path);
+        // A service gets every line of its `env_file`. Otherwise, only the variables that the stack uses matter.
         let variables = (!is_passed_whole).then(|| used_variables(&inputs, &stack, text));
         (is_loaded_literally || is_passed_whole).then(|| Self { label: deploy.label(), variables })
     }

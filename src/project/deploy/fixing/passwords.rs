@@ -157,7 +157,8 @@ impl RemovedPassword {
         self.committed.is_none()
     }
 
-    /// Says where the password is, and what to do with it. It is `saved` in that file, unless Git has it.
+    /// Tells the user where to find a password that a fix has removed, and how to create the secret that replaces it,
+    /// if there is one. The password is in a commit, or else in the file `saved`. Returns `None` if it is in neither.
     fn instruction(&self, saved: Option<&Path>) -> Option<String> {
         let Self { name, swarms, .. } = self;
         if let Some((commit, line)) = &self.committed {

@@ -24,20 +24,21 @@ impl FixSafetyGuard<'_> {
             texts.any(|it| memchr::memmem::find(&it, name.as_bytes()).is_some())
                 || deploy.source.method.variables.values().any(|it| it == name)
         };
-        // Another environment of this stack is not harmed if it uses the edited file, and so gets the new name too. The
-        // name has a hash of the content, so its config must also have the same content.
+        // Another environment of this stack is not harmed if it uses the edited file, and so gets the new name too.
         let follows_rename = |deploy: &StackDeploy| {
-            let shares_first_file = deploy.source.files.first() == own.files.first();
-            (shares_first_file || deploy.stack_name() == inputs.name)
-                && deploy.source.files.iter().any(|it| real_path(it) == edited)
-                && deploy
-                    .without_nodes()
-                    .read_from(&self.workspace)
-                    .is_ok_and(|it| content_of(name, &it) == content)
+            let is_same_stack = deploy.source.files.first() == own.files.first()
+                || deploy.stack_name() == inputs.name;
+            let uses_edited_file = || deploy.source.files.iter().any(|it| real_path(it) == edited);
+            // The new name has a hash of the content, so it only fits a config with the same content.
+            let has_same_content = || {
+                let other_inputs = deploy.without_nodes().read_from(&self.workspace);
+                other_inputs.is_ok_and(|it| content_of(name, &it) == content)
+            };
+            is_same_stack && uses_edited_file() && has_same_content()
         };
-        let mut others =
+        let mut other_deploys =
             self.deploys.iter().filter(|it| it.source.id != own.id || it.source.files != own.files);
-        if others.any(|it| mentions_name(it) && !follows_rename(it))
+        if other_deploys.any(|it| mentions_name(it) && !follows_rename(it))
             && let Some(fix) = &mut finding.fix
         {
             fix.safety = Safety::Unsafe;

@@ -39,10 +39,6 @@ impl<'a> FixSafetyGuard<'a> {
 
     /// Marks the fixes of `findings` as unsafe if they change the specs of a working deploy, so that a plain `--fix`
     /// skips them. `stack` was loaded from `texts`, which are the sources of `inputs` with any earlier fixes applied.
-    ///
-    /// A fix is tried on this stack and on the other stacks that use an edited file. Each is tried with its current
-    /// variables, and with other values if the fix may depend on them. A trial only looks at the fixes that are still
-    /// safe.
     pub fn mark_unsafe(
         &self,
         inputs: &DeployInputs,
@@ -50,7 +46,8 @@ impl<'a> FixSafetyGuard<'a> {
         stack: &Stack,
         findings: &mut [Finding],
     ) {
-        // A new name is meant to change the specs, so it has a test of its own.
+        // A fix that renames a config is meant to change the specs, so it has a test of its own. It is taken out of its
+        // finding while the specs are compared, and put back afterwards.
         let mut renames = Vec::new();
         for (index, finding) in findings.iter_mut().enumerate() {
             if has_safe_fix(finding) && finding.renamed_object().is_some() {
@@ -64,6 +61,10 @@ impl<'a> FixSafetyGuard<'a> {
         }
     }
 
+    /// Marks the fixes of `findings` as unsafe if they change the specs of `stack`, or of another stack that uses an
+    /// edited file. `texts` are the files to which the fixes apply.
+    ///
+    /// Each stack is tried with its current variables, and with other values if a fix may depend on them.
     fn compare_specs(
         &self,
         inputs: &DeployInputs,
@@ -75,13 +76,14 @@ impl<'a> FixSafetyGuard<'a> {
             return;
         }
 
-        // The first trial skips two kinds of fixes: those that are declared to have no effect, because `fix` verifies
-        // that itself, and those that repair an error with which Docker rejects this stack, because that is no working
-        // deploy. Both can still matter in the later trials, with other values or in another stack. The empty string
-        // adds nothing to the note on an unsafe fix.
+        // The note on an unsafe fix can name a condition, such as "if its variables have other values".
+        let no_condition = "";
+
+        // With its current variables, this stack need not try a fix that is declared to have no effect, which `fix`
+        // verifies itself. Nor need it try one that repairs a rejection by Docker, because no working deploy changes.
         let own_stack = AffectedStack::new(inputs, inputs);
         let changing = findings.iter_mut().filter(|it| may_change_own_stack(it, stack));
-        own_stack.compare(changing.collect(), texts, &inputs.environment, "");
+        own_stack.compare(changing.collect(), texts, &inputs.environment, no_condition);
         own_stack.compare_with_other_values(findings, texts, stack);
 
         // A fix in `base.yml` that is harmless for `staging` can still change `prod`, which merges it with other
@@ -94,7 +96,7 @@ impl<'a> FixSafetyGuard<'a> {
                         findings.iter_mut().collect(),
                         texts,
                         &other_inputs.environment,
-                        "",
+                        no_condition,
                     );
                     other_stack.compare_with_other_values(findings, texts, stack);
                 }

@@ -94,17 +94,20 @@ fn by_name(section: Option<&Node>) -> BTreeMap<&str, &Node> {
     mapped.chain(items(section).iter().filter_map(|it| Some((it.as_text()?, it)))).collect()
 }
 
-/// Describes each value that differs between two mappings, as in `labels.disk hdd → ssd`.
+/// Describes each value that differs between two mappings, as in `labels.disk hdd → ssd`. `prefix` is the path of the
+/// mappings, such as `labels.`.
 fn edits(prefix: &str, old: &Node, new: &Node) -> Vec<String> {
     let absent = Node::default();
     let mut found = Vec::new();
     for key in differing_keys(old, new) {
         let [old, new] = [old, new].map(|it| it.get(key).unwrap_or(&absent));
+        // Nested mappings are compared by key, and an absent one counts as empty.
         if [old, new].iter().all(|it| it.is_null() || it.as_map().is_some()) {
             found.extend(edits(&format!("{prefix}{key}."), old, new));
         } else {
             let path = format!("{prefix}{key}");
             let [old, new] = [old, new].map(|it| {
+                // An export omits a default value such as `availability: active`, so show that instead.
                 if it.is_null() {
                     omitted_value(&path).unwrap_or("unset").to_owned()
                 } else {
@@ -117,7 +120,7 @@ fn edits(prefix: &str, old: &Node, new: &Node) -> Vec<String> {
     found
 }
 
-/// Writes the value of a `key` on one line.
+/// Formats the `value` of a `key` in the inventory on one line, with `***` in place of anything that may be a secret.
 fn shown(key: &str, value: &Node) -> String {
     let has_secret = |value| {
         !secret::in_deployed(&Text { name: Some(key), value, context: Context::Label }).is_empty()

@@ -148,7 +148,8 @@ impl<'a> Editor<'a> {
         if edits.is_empty() {
             return None;
         }
-        // Where several mappings end on one line, the innermost must get its new entries first.
+        // Where several mappings end on one line, the innermost must get its new entries first. A list item can be
+        // indented like its key, so at the same indentation it counts as deeper.
         edits.sort_by_key(|it| {
             let is_item = it.replacement.trim_start().starts_with("- ");
             (it.span.start(), Reverse((indentation(&it.replacement), is_item)))

@@ -273,7 +273,10 @@ fn line_number(text: &str, span: Span) -> usize {
     Source::new("", text).line_of(span.start()) + 1
 }
 
-/// Undoes the hashing of each label whose real value is already in the file.
+/// Keeps an update from replacing a node label by its hash if the inventory `file` already has it in plain text.
+///
+/// In `live`, the labels that look like secrets are hashed. `unmasked` is the same swarm with the real values. Each
+/// label whose real value is in the file gets that value back in `live`.
 fn keep_plain_labels(file: &Cluster, live: &mut Cluster, unmasked: &Cluster) {
     for (entry, index) in file.nodes.iter().zip(pair_nodes(file, unmasked)) {
         let Some(index) = index else { continue };
