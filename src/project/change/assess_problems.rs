@@ -143,7 +143,8 @@ impl<'o> Scale<'o> {
             failure = None;
         }
 
-        // An ignore comment hides the finding of a failure that the change adds, so that failure looks like an old one.
+        // If an ignore comment hides the finding of a failure that the change adds, no new finding is left, and the
+        // failure looks like an old one. Report it as accepted instead.
         let unexplained = failure.map(|effect| {
             let is_accepted = blame_if_not_new == Blame::Past
                 && self.old_files.is_some_and(|old| accepts_new_failure(outcome, old));
@@ -337,7 +338,10 @@ fn unexplained_failure(
     failure_beyond(worst, diff, reliable_plan)
 }
 
-/// Returns how a deploy fails, if that is more serious than the `worst` effect of its findings.
+/// Returns the most serious way in which a deploy fails according to its `diff` and its simulated `plan`: Docker
+/// rejects it, its tasks cannot run, or Docker might stop it.
+///
+/// Returns `None` if it does not fail, or if its findings already say as much. `worst` is their most serious effect.
 pub(crate) fn failure_beyond(
     worst: ProblemEffect,
     diff: &Diff,

@@ -325,10 +325,10 @@ fn further_commands(chosen: &[StackDeploy], pairs: &[Option<usize>]) -> Vec<bool
 }
 
 /// Whether `new` is only another command for the stack that `other` deploys, as when a pipeline is added for a stack
-/// that `deploy.sh` already deploys. It is unless their environments, targets or inventories are known to differ.
+/// that `deploy.sh` already deploys. Any sign of another environment or swarm makes it a separate stack.
 fn is_further_command(new: &StackDeploy, other: &StackDeploy) -> bool {
-    // Reports tell stacks of one name apart by a *qualifier*, such as `staging`. It names the command, as in
-    // `deployed by deploy.sh:3`, only if discovery has found no other difference.
+    // Reports tell stacks of one name apart by a *qualifier*, such as `staging`. If both qualifiers only name the
+    // commands, as in `deployed by deploy.sh:3`, discovery has found no other difference.
     let is_qualified_by_command =
         |deploy: &StackDeploy| deploy.source.qualifier.as_ref().is_some_and(|it| it.names_command);
     let has_same_name_and_files =
@@ -451,7 +451,7 @@ fn stacks_of_commit(
 
     // If the change adds `nodes.yml`, the commit lacks that file and is checked without an inventory.
     for deploy in chosen.iter_mut().chain(&mut others) {
-        // Nodes that come from a pipe are in no commit, but still apply. Such a deploy cannot be loaded ahead.
+        // Nodes that come from a pipe are in no commit, but still apply. `can_load_ahead` is false for those.
         if deploy.can_load_ahead() {
             deploy.swarm.nodes.take_if(|inventory| files.size(&full_path(inventory)).is_err());
         }
@@ -461,8 +461,8 @@ fn stacks_of_commit(
         Baseline::all(request.baseline.as_deref(), &chosen, &*files, request.in_saved_form)
             .or_log("the base is checked without its baseline")
             .unwrap_or_default();
-    let memory = Arc::new(ParseCache::of_whole_stacks());
-    let workspace = Workspace { parse_cache: memory, ..Workspace::of(files) };
+    let parse_cache = Arc::new(ParseCache::of_whole_stacks());
+    let workspace = Workspace { parse_cache, ..Workspace::of(files) };
     StacksToCheck { chosen, others, baselines, workspace }
 }
 

@@ -53,7 +53,8 @@ pub(super) fn judge_after<T>(
     work: impl FnOnce(&PreparedDeploy, &DeployAnalysis, &Sources) -> T,
 ) -> Result<T, Box<RejectedFiles>> {
     deploy_after(inputs, parsed, old, scope, |prepared, mut outcome, sources| {
-        let Some((files, uncertain)) = old.files().zip(AssumedBase::find(inputs, old, &outcome))
+        // The first outcome stands if `old` is a real swarm, or if the history casts no doubt on it.
+        let Some((files, corrections)) = old.files().zip(AssumedBase::find(inputs, old, &outcome))
         else {
             complete_outcome(&mut outcome, inputs, old, prepared, sources, min_compared_severity);
             return Ok(work(prepared, &outcome, sources));
@@ -61,10 +62,10 @@ pub(super) fn judge_after<T>(
 
         // Part of the base probably never ran, as when this change reverts a commit that failed CI. Judge the deploy
         // again, and keep the original errors only as warnings.
-        debug_log::uncertain_base(&uncertain.warnings, sources);
-        let probable = &files.corrected(uncertain.specs).into();
+        debug_log::uncertain_base(&corrections.warnings, sources);
+        let probable = &files.corrected(corrections.specs).into();
         deploy_after(inputs, None, probable, scope, |prepared, mut outcome, sources| {
-            replace_findings(&mut outcome.report.findings, uncertain.warnings);
+            replace_findings(&mut outcome.report.findings, corrections.warnings);
             complete_outcome(
                 &mut outcome,
                 inputs,
@@ -187,8 +188,8 @@ fn context_after<'a>(
     in_swarm: Option<&'a StackInSwarm>,
     scope: JudgmentScope,
 ) -> DeployContext<'a> {
-    // The stacks of a swarm share one simulation. It only fits if it starts from this old state, or from the real
-    // swarm.
+    // The stacks of a swarm share one simulation of its tasks. This deploy can only reuse it if it starts from `old`:
+    // either `in_swarm` says so, or `old` is the real swarm.
     let starts_from_real_swarm = || old.stack().is_none() && inputs.context().running().is_some();
     let can_reuse_simulation = in_swarm.is_some() || starts_from_real_swarm();
     // `AssumedChange` is a second pass, with only the rules that depend on what runs. The first pass, over the files
@@ -296,8 +297,10 @@ pub fn judge_rejected(inputs: &DeployInputs, old: &OldState) -> DeployAnalysis<'
     outcome
 }
 
-/// Collects the effects of a deploy that the `diff` of its specs does not show, for the rules about a change.
-/// `if_accepted` is the comparison behind the rows of the report, which differs if Docker rejects both sides.
+/// Collects the effects of a deploy that the `diff` of its specs does not show, such as lost routes, for the rules
+/// about a change.
+///
+/// `if_accepted` equals `diff`, unless Docker rejects both versions. It then compares their valid parts.
 fn collect_change_facts(
     inputs: &DeployInputs,
     old: &OldState,
@@ -307,11 +310,11 @@ fn collect_change_facts(
 ) -> ChangeFacts {
     let stack = &prepared.stack;
     // A comparison of the whole repository, if there was one, has already found facts such as the changed routes.
-    let compared = old.impact().map(|it| &it.facts);
+    let known_facts = old.impact().map(|it| &it.facts);
     // If Docker rejects the base and an older commit replaces it, the routes have to be compared again.
     let has_other_base = matches!(old.fixed_rejection(), Some(FixedRejection::ComparedWith(_)));
-    let routes = match compared.filter(|_| !has_other_base) {
-        Some(compared) => compared.routes.clone(),
+    let routes = match known_facts.filter(|_| !has_other_base) {
+        Some(facts) => facts.routes.clone(),
         None => changed_routes(inputs, old, stack, diff),
     };
 
@@ -322,11 +325,12 @@ fn collect_change_facts(
     for_change_review(ChangeFacts {
         routes,
         stale_calls: stale::of_deploy(diff, stack, old.specs().facts.stack.as_deref()),
+        // These are the running services, of any stack, that call a database of this one. Only a swarm shows them.
         database_callers: match old {
             OldState::Swarm(swarm) => swarm.real.database_callers(diff.name),
             OldState::Files(_) => BTreeMap::new(),
         },
-        deploy: compared.map(|it| it.deploy.clone()),
+        deploy: known_facts.map(|it| it.deploy.clone()),
         moved_directories: moved_directories::find(inputs, old_tree, diff),
         files: old_inputs.map(|it| file_edits(new, it, stack, diff, if_accepted)),
         ..ChangeFacts::default()
@@ -376,8 +380,9 @@ fn changed_routes(
             traefik::read_running(diff, stack, &config, inputs.tree())
         }
     };
-    let others = old.files().and_then(|it| it.others.as_ref());
-    let mut routes = route_change::of_deploy(diff, &old_routing, others, stack);
+    // If the change also covers other stacks, the route changes that those cause are left to their own reports.
+    let other_stacks = old.files().and_then(|it| it.others.as_ref());
+    let mut routes = route_change::of_deploy(diff, &old_routing, other_stacks, stack);
     if let Some(old_files) = old.stack() {
         for route in &mut routes {
             route.hide(&old_files.hidden);

@@ -83,75 +83,70 @@ impl ConfigVersions<'_> {
     /// Returns `None` if one of the two contents is unknown, binary or also a secret, or if no line differs.
     pub fn edit(self, detail: LineDetail) -> Option<ConfigEdit> {
         let [old_text, new_text] = self.texts()?;
-        let [old, new] = [&old_text, &new_text].map(|it| it.lines().collect::<Vec<_>>());
-
-        // Each entry is `(is_added, at)`. `at` is an index into `new` for an added line, and into `old` for a removed
-        // one.
-        let mut changed: Vec<(bool, usize)> = Vec::new();
-        for step in bounded_steps(&old, &new).iter().filter(|it| it.tag() != DiffTag::Equal) {
-            changed.extend(step.old_range().map(|at| (false, at)));
-            changed.extend(step.new_range().map(|at| (true, at)));
-        }
+        let mut changed = changed_lines(&old_text, &new_text);
         if changed.is_empty() {
             return None;
         }
 
-        let added = changed.iter().filter(|(is_added, _)| *is_added).count();
+        let added = changed.iter().filter(|it| it.is_added).count();
         let file = self.inputs.shown_path(self.path.to_owned());
         let mut edit =
             ConfigEdit { file, added, removed: changed.len() - added, ..ConfigEdit::default() };
-        let line = |is_added: bool, at: usize| if is_added { new[at] } else { old[at] };
         // Blank lines are counted above, but not listed.
-        changed.retain(|&(is_added, at)| !line(is_added, at).trim().is_empty());
+        changed.retain(|it| !it.text.trim().is_empty());
+        mark_reindented(&mut changed);
 
-        // An added line is marked as reindented if a removed one differs from it only in the whitespace at its ends.
-        let removed = changed.iter().filter(|(is_added, _)| !is_added).map(|&(_, at)| old[at]);
-        let removed: FxHashMap<_, _> = removed.map(|it| (it.trim(), it)).collect();
-        let shown = |is_added: bool, at: usize, text: &str| {
-            let is_reindented =
-                is_added && removed.get(new[at].trim()).is_some_and(|it| *it != new[at]);
-            ChangedLine { is_added, number: at + 1, text: text.to_owned(), is_reindented }
-        };
+        match detail {
+            LineDetail::Counted => {}
+            // Not even `--show-secrets` lists the lines of a confidential file.
+            _ if self.is_confidential(&old_text, &new_text) => {}
+            LineDetail::Unmasked => edit.lines = changed,
+            LineDetail::Masked => self.add_public_lines(&mut edit, changed, &old_text, &new_text),
+        }
+        Some(edit)
+    }
 
+    /// Whether no line of the config may be shown: a stack uses its file as a secret, or one of its versions has a
+    /// private key or lists passwords.
+    fn is_confidential(self, old_text: &str, new_text: &str) -> bool {
         let files = self.files();
         let is_secret_elsewhere = files.iter().any(|it| self.secret_files.contains(it));
         let names = self.file_names(&files);
-        let is_confidential = |text: &str| config::is_confidential(text, names.iter().copied());
-        match detail {
-            LineDetail::Counted => {}
-            // Not even `--show-secrets` lists the lines of a file that a stack uses as a secret, or that has a private
-            // key or lists passwords.
-            _ if is_secret_elsewhere
-                || is_confidential(&old_text)
-                || is_confidential(&new_text) => {}
-            LineDetail::Unmasked => {
-                for (is_added, at) in changed {
-                    edit.lines.push(shown(is_added, at, line(is_added, at)));
-                }
-            }
-            LineDetail::Masked => {
-                let committed = history::committed_lines(&self.inputs.deploy.source.root, &files);
-                let is_under_review = self.is_under_review();
-                let masked_old = config::masked_lines(&old_text, &new_text);
-                let masked_new = config::masked_lines(&new_text, &old_text);
-                for (is_added, at) in changed {
-                    if has_replaced_bytes(line(is_added, at)) {
-                        // Invalid bytes might be part of a binary key.
-                        edit.undecodable += 1;
-                    } else if (is_added && is_under_review)
-                        || committed.contains(line(is_added, at))
-                    {
-                        // Readers can find this line in Git anyway: in the edit of a tracked file, or in a commit.
-                        let text = if is_added { &masked_new[at] } else { &masked_old[at] };
-                        edit.has_masks |= text != line(is_added, at).trim_start();
-                        edit.lines.push(shown(is_added, at, text));
-                    } else {
-                        edit.withheld += 1;
-                    }
-                }
+        is_secret_elsewhere
+            || config::is_confidential(old_text, names.iter().copied())
+            || config::is_confidential(new_text, names.iter().copied())
+    }
+
+    /// Lists in `edit` the `changed` lines of a config that readers can find in Git anyway, with any words that might
+    /// be secrets masked. The other lines are only counted.
+    fn add_public_lines(
+        self,
+        edit: &mut ConfigEdit,
+        changed: Vec<ChangedLine>,
+        old_text: &str,
+        new_text: &str,
+    ) {
+        let files = self.files();
+        let committed = history::committed_lines(&self.inputs.deploy.source.root, &files);
+        // The lines that the edit of a tracked file adds are about to be committed.
+        let is_under_review = self.is_under_review();
+        let masked_old = config::masked_lines(old_text, new_text);
+        let masked_new = config::masked_lines(new_text, old_text);
+
+        for line in changed {
+            if has_replaced_bytes(&line.text) {
+                // Invalid bytes might be part of a binary key.
+                edit.undecodable += 1;
+            } else if (line.is_added && is_under_review) || committed.contains(line.text.as_str()) {
+                let masked_version = if line.is_added { &masked_new } else { &masked_old };
+                let text = masked_version[line.number - 1].clone();
+                // Masking also strips the indentation, which does not count as a mask.
+                edit.has_masks |= text != line.text.trim_start();
+                edit.lines.push(ChangedLine { text, ..line });
+            } else {
+                edit.withheld += 1;
             }
         }
-        Some(edit)
     }
 
     /// Returns the old and the new text, unless one is binary or the content of a secret.
@@ -197,5 +192,33 @@ impl ConfigVersions<'_> {
         self.old.impact().is_some()
             && self.inputs.tree().is_tracked(self.path)
             && git::shows_edits_of(root, self.path)
+    }
+}
+
+/// Returns the lines that are removed from `old_text` or added in `new_text`, unmasked and in the order of a diff.
+fn changed_lines(old_text: &str, new_text: &str) -> Vec<ChangedLine> {
+    let [old, new] = [old_text, new_text].map(|it| it.lines().collect::<Vec<_>>());
+    let line_at = |index: usize, is_added: bool| {
+        let text = if is_added { new[index] } else { old[index] };
+        ChangedLine { is_added, number: index + 1, text: text.to_owned(), is_reindented: false }
+    };
+
+    let mut changed = Vec::new();
+    for step in bounded_steps(&old, &new).iter().filter(|it| it.tag() != DiffTag::Equal) {
+        changed.extend(step.old_range().map(|index| line_at(index, false)));
+        changed.extend(step.new_range().map(|index| line_at(index, true)));
+    }
+    changed
+}
+
+/// Marks each added line as reindented if a removed one differs from it only in the whitespace at its ends.
+fn mark_reindented(lines: &mut [ChangedLine]) {
+    let (added, removed): (Vec<&mut ChangedLine>, Vec<&mut ChangedLine>) =
+        lines.iter_mut().partition(|it| it.is_added);
+    let removed_by_content: FxHashMap<&str, &str> =
+        removed.iter().map(|it| (it.text.trim(), it.text.as_str())).collect();
+    for line in added {
+        let old_text = removed_by_content.get(line.text.trim());
+        line.is_reindented = old_text.is_some_and(|it| *it != line.text.as_str());
     }
 }

@@ -43,7 +43,8 @@ impl Consequences {
     /// Picks from the `outcome` of a deploy the problems that updating from the previous version causes.
     ///
     /// The findings about the change, such as a renamed volume, always count. Those about the resulting state, such as
-    /// a lack of memory, count only if they affect the deploy's status, and it `has_nodes` from an inventory.
+    /// a lack of memory, count only if they affect the deploy's status. They also need an inventory that describes the
+    /// nodes, which `has_nodes` stands for.
     fn of(outcome: &DeployAnalysis, has_nodes: bool) -> Self {
         let report = &outcome.report;
         let mut findings: Vec<Finding> =
@@ -154,6 +155,8 @@ impl RepositoryChange {
         report: &mut RepositoryReport,
         facts: &BTreeMap<usize, StackDifference>,
     ) -> BTreeMap<usize, Consequences> {
+        // Even an unedited stack is affected if its deploy loses an input, such as an env file, or goes to another
+        // swarm.
         let is_affected = |index: usize| {
             self.relations[index] >= ChangeProximity::Touched
                 || facts.get(&index).is_some_and(|it| it.deploy.has_impact())
@@ -217,6 +220,8 @@ impl ChangeBase {
         relations: &[ChangeProximity],
     ) {
         for (index, new) in today.chosen.iter().enumerate() {
+            // `in_swarm` is the stack's entry in a simulation. For an unedited stack, today's specs are also the old
+            // ones.
             if let Some(in_swarm) = &new.swarm.in_swarm
                 && relations[index] >= ChangeProximity::Touched
             {
@@ -226,6 +231,7 @@ impl ChangeBase {
                     if let Some(old) = self.version(index)
                         && let Some(old_in_swarm) = &old.swarm.in_swarm
                     {
+                        // On the same nodes, the base's placement of the tasks can be reused too.
                         if self.has_same_inventory(old, new, &today.workspace) {
                             in_swarm.reuse_simulation_of(old_in_swarm);
                         }
@@ -233,7 +239,9 @@ impl ChangeBase {
                     }
                     // Otherwise, load it. A stack that is new or cannot be read counts as having had no services.
                     let old = self.before(index, new);
-                    let member = old.and_then(|it| it.member(nodes, false, &self.stacks.workspace));
+                    let nodes_are_assumed = false;
+                    let member = old
+                        .and_then(|it| it.member(nodes, nodes_are_assumed, &self.stacks.workspace));
                     member.unwrap_or_default().into()
                 });
             }
@@ -270,10 +278,9 @@ impl ChangeBase {
         // This replaces `old` with an older commit if Docker rejects the base, which then never ran.
         old.skip_rejected_versions(&inputs, today);
 
-        // Placing tasks is slow. `skip_simulation` skips the old tasks if the specs are unchanged, and the new tasks then
-        // need no placing either.
-        let is_skipped = old.skip_simulation(&inputs);
-        let places_tasks = !is_skipped;
+        // Placing tasks on nodes is slow, so it is skipped for both versions if their specs are the same.
+        let has_same_specs = old.skip_simulation(&inputs);
+        let places_tasks = !has_same_specs;
         Some(consequences(&inputs, Some((sources, stack)), &old, places_tasks))
     }
 
@@ -285,14 +292,16 @@ impl ChangeBase {
         new: &StackDeploy,
         today: &Workspace,
     ) -> Option<OldFiles> {
-        let label = "HEAD";
-        let Some(old) = self.before(index, new) else { return Some(OldFiles::absent(label)) };
+        let name_in_reports = "HEAD";
+        let Some(old) = self.before(index, new) else {
+            return Some(OldFiles::absent(name_in_reports));
+        };
 
         // Read the old stack files with today's inventory, so that both versions run on the same nodes.
         let inventories = Arc::clone(&today.inventories);
         let on_same_nodes = Workspace { inventories, ..self.stacks.workspace.clone() };
         let loaded = LoadedStack::read(old, &on_same_nodes)
             .or_log("the update from the base is not checked")?;
-        Some(OldFiles::revision(loaded, label, PreparationDepth::Specs))
+        Some(OldFiles::revision(loaded, name_in_reports, PreparationDepth::Specs))
     }
 }

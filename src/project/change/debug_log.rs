@@ -152,6 +152,7 @@ pub(super) fn deploy_outcome(deploy: &StackDeploy, outcome: &DeployAnalysis, sou
 
 /// Logs the key of each changed object, and the top-level settings in which it differs.
 fn changed_objects(deploy: &StackDeploy, diff: &Diff) {
+    // Outcomes are ordered, so this skips the objects that stay the same or whose change Docker ignores.
     for change in diff.changes().filter(|it| it.outcome > Outcome::Ignored) {
         // Log only the first word of a field's name, such as `labels`. The rest, such as a label's key, can contain
         // the value of a variable, which the log must not show.

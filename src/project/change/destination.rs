@@ -13,22 +13,17 @@ use crate::repository::discovery::DeployRoute;
 /// that also deploys to `prod` moves nothing.
 pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestination> {
     let script = old.script().and(new.script())?;
-    let from = &exclusive_route(old, new)?.target;
-    let to = &exclusive_route(new, old)?.target;
+    let old_route = exclusive_route(old, new)?;
+    let new_route = exclusive_route(new, old)?;
+    let (from, to) = (&old_route.target, &new_route.target);
 
-    // `DOCKER_HOST=ssh://${HOST}` might still be the same swarm.
+    // With `DOCKER_HOST=ssh://${HOST}`, we cannot tell whether the swarm changes.
     let has_variable = [from, to].iter().filter_map(|it| it.name()).any(|it| it.contains("${"));
+    // The move is certain if the two names cannot stand for one swarm.
     let names_other_swarm = from.differs_from(to);
-    // Without a name, a deploy goes wherever the Docker client points.
-    let leaves_default = from.name().is_none() && to.selects_swarm();
-    let returns_to_default = to.name().is_none() && from.selects_swarm();
-    // An Ansible play always has hosts, so a role without any only means that we cannot tell which play runs it.
-    let is_ansible = new.source.method.tool() == Tool::Ansible;
-    // Otherwise, it counts as a move if one and the same script gains or loses its `--context prod`.
-    let is_same_script = old.script() == new.script();
-    let changes_default = !is_ansible && is_same_script && (leaves_default || returns_to_default);
+    // Adding or removing `--context prod` is a known move, but not a certain one: the client might point to `prod`.
+    let changes_default = switches_default_swarm(old, new, old_route, new_route);
 
-    // Such a move is known, but not certain: the Docker client might already point to `prod`.
     Some(NewDestination {
         is_known: !has_variable && (names_other_swarm || changes_default),
         old: from.name().cloned(),
@@ -36,6 +31,25 @@ pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestina
         is_certain: !has_variable && names_other_swarm,
         script: relativize_path(new.source.root.join(script)).display().to_string(),
     })
+}
+
+/// Whether one and the same script starts or stops selecting a swarm, as when it gains `--context prod`. Without that,
+/// a deploy goes wherever the Docker client points. The routes are the ways in which `old` and `new` are deployed.
+fn switches_default_swarm(
+    old: &StackDeploy,
+    new: &StackDeploy,
+    old_route: &DeployRoute,
+    new_route: &DeployRoute,
+) -> bool {
+    // An Ansible play always has hosts, so a role without any only means that we cannot tell which play runs it.
+    if new.source.method.tool() == Tool::Ansible {
+        return false;
+    }
+
+    let (from, to) = (&old_route.target, &new_route.target);
+    let leaves_default = from.name().is_none() && to.selects_swarm();
+    let returns_to_default = to.name().is_none() && from.selects_swarm();
+    old.script() == new.script() && (leaves_default || returns_to_default)
 }
 
 /// Returns the first route of the deploy `own` whose target the `other` lacks.

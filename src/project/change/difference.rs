@@ -345,6 +345,7 @@ impl ChangeBase {
             let old = ReportedVersion { deploy: old_deploy, report: old_report };
             let new = ReportedVersion { deploy: &today.chosen[index], report: new_report };
             let edits = &mut difference.facts.entry(index).or_default().deploy;
+            // If the stack was renamed, the caller has already recorded the stack under its old name. Keep that.
             let former_stack = edits.former_stack.take();
             *edits =
                 DeployEdits { former_stack, ..deploy_edits(old, new, current_files, old_files) };
@@ -374,7 +375,9 @@ fn deploy_edits(
         lost,
         destination: destination::between(old.deploy, new.deploy),
         earlier_name: old.deploy.other_inferred_name(new.deploy).cloned(),
+        // Whether the stack was renamed, and keeps running under its old name, is determined separately.
         former_stack: None,
+        // Running `docker stack rm` before the deploy is only a change if the old deploy did not do so too.
         would_removal_be_new: old.deploy.source.method.removal.is_none(),
         fixed_rejections: fixed_rejections(old.report, new.report),
         is_rejected: new.report.findings.iter().any(Finding::is_rejection),

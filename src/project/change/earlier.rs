@@ -136,7 +136,10 @@ impl EarlierProject {
     }
 
     /// Finds the stacks of the repository at `root` in a `revision` that is already open. `settings` replaces the
-    /// nearest settings file. The corrections in the settings of a `later` project apply to the revision too.
+    /// nearest settings file.
+    ///
+    /// `later` is the project that the revision is compared with. What its settings declare about the stacks applies to
+    /// the revision too, so that adding a `[[stacks]]` entry for an existing stack does not look like a change.
     pub(super) fn of(
         root: &Path,
         revision: Arc<Revision>,
@@ -276,6 +279,7 @@ impl EarlierProject {
         if let Some(old) = &old {
             *new = new.clone().or_name_of(old);
         }
+        // Give the old version today's name, settings and nodes, so that only the edits make the two differ.
         Ok(old.map(|it| it.described_like(new).before(new, &new.stack_name())))
     }
 

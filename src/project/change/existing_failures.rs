@@ -78,15 +78,13 @@ pub(crate) struct ExistingOutage<'a> {
 impl<'a> ExistingOutage<'a> {
     /// Finds the services that are down regardless of this deploy, so that `diff --live --new` does not blame an edit
     /// of `web` for a `worker` that was already crashing.
-    ///
-    /// `keys` gets those services, whose problems are excused. `waiting` is the part of them for which the deploy is
-    /// still blamed if it gets in the way of a pending task. `stopped` has the crashing services that the deploy scales
-    /// to zero: it does change them, but their clients lose nothing.
     pub(crate) fn of(diff: &'a Diff) -> Self {
         let services = diff.changes().filter(|it| it.object == diff::Object::Service);
         let down: Vec<&Change> =
             services.filter(|it| is_left_alone(it) && is_down(it, diff)).collect();
+        // Swarm would start a waiting task on its own, so the deploy is still to blame if it gets in that task's way.
         let waiting = down.iter().filter(|it| has_waiting_task(it, diff));
+        // The deploy does change a crashing service that it scales to zero, but that service's clients lose nothing.
         let stopped = diff.specs.services.iter().filter(|(_, spec)| {
             let running = diff.running.service(&spec.name);
             let scales_to_zero =
@@ -117,10 +115,11 @@ impl<'a> ExistingOutage<'a> {
         let is_about_tasks = match finding.stage.stops {
             FailureScope::Deploy => false,
             FailureScope::Tasks => true,
+            // A finding that stops nothing can still be about tasks, if its rule concerns their rollout or placement.
             FailureScope::Nothing => matches!(group, Some(Group::Rollout | Group::Placement)),
         };
-        // Scaling to zero cuts off a service's clients, but they could not reach a crashing service either.
-        // `can_be_planned` selects such effects, which a change can have on purpose.
+        // Scaling to zero cuts off a service's clients, but they could not reach a crashing service either. Such a
+        // finding is a network or reference effect that a change can have on purpose, which `can_be_planned` tests.
         let is_about_clients =
             finding.can_be_planned() && matches!(group, Some(Group::Network | Group::References));
 

@@ -68,13 +68,15 @@ pub fn gaps(
     gaps.add(GapKind::ChangedFiles, configs_not_reloaded);
     add_lost_inputs(&mut gaps, change.lost_inputs(), &inputs.deploy.label());
 
-    let mut reasons = change.running.services.values().filter_map(|it| match &it.commit {
+    // If the commit that a service runs is unknown for a reason that the user can fix, such as a shallow clone, say so
+    // once for the whole stack.
+    let mut fixable_reasons = change.running.services.values().filter_map(|it| match &it.commit {
         RunningCommit::Unknown(reason) => reason.with_cure(),
         _ => None,
     });
     gaps.add(
         GapKind::RunningCommit,
-        reasons.next().map(|it| Gap::new(inputs.name.clone(), it, None)),
+        fixable_reasons.next().map(|it| Gap::new(inputs.name.clone(), it, None)),
     );
 
     // If Docker rejects the old stack files, they were never deployed, and we do not know what runs instead.
@@ -84,8 +86,11 @@ pub fn gaps(
     gaps
 }
 
-/// Returns the changed variables whose old values the rules would read, if a snapshot didn't have only their hashes.
-/// For example, `PGDATA` says where the data was, but nothing follows from the old `LOG_LEVEL`.
+/// Returns the names of the changed variables that could not be checked, because a snapshot of the swarm has only the
+/// hashes of their old values.
+///
+/// Only those count whose old values a rule would read: ports, data paths, Traefik's options, and addresses of other
+/// services. For example, `PGDATA` says where the data was, but nothing follows from the old `LOG_LEVEL`.
 pub fn hashed_settings(diff: &Diff, stack: &Stack, calls: &ServiceCalls) -> Vec<String> {
     let mut names = Vec::new();
     for update in ServiceUpdate::all(diff, stack).into_iter().filter(|it| it.is_edited()) {

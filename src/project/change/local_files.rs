@@ -7,14 +7,15 @@ use crate::deploy::relativize_path;
 use crate::repository::discovery::{Project, Reason, SkippedFile};
 
 impl RepositoryChange {
-    /// Lists the edited files that seem to be for Compose in `local_files`, and takes them out of "Not checked". Such a
-    /// file has no `deploy` key, or is the *local twin* of a stack: it runs the same services for development.
+    /// Finds the edited files that seem to be only for local use with Compose, so that they don't cast doubt on a
+    /// change to a stack. Lists them in `self.local_files`, and takes them out of the report's "Not checked" section.
     ///
-    /// A file that might be deployed is still reported as unchecked in two cases: if the change touches no stack, so
-    /// that there is nothing else to report, and if a command deploys unknown files, which might include this one.
+    /// Such a file has no `deploy` key, or is the *local twin* of a stack: it runs the same services for development.
     pub(super) fn set_aside_local_files(&mut self, request: &ChangeRequest, project: &Project) {
         // There is no directory if the user asks only about specific stacks.
         let Some(directory) = &request.directory else { return };
+        // A file that might be deployed stays unchecked if the change touches no stack, so that there is nothing else
+        // to report. It also does if a command deploys unknown files, which might include this one.
         let touches_stack = self.relations.iter().any(|it| *it >= ChangeProximity::Touched);
         let has_unfollowed_deploy = !project.given_up.is_empty();
         let may_clear_unchecked = touches_stack && !has_unfollowed_deploy;
@@ -34,8 +35,8 @@ impl RepositoryChange {
             let is_local = if is_listed_as_unchecked {
                 may_clear_unchecked && seems_local(&file)
             } else if self.edits(&path) {
-                // List it only if it was skipped for its content. A sample or a file that is named for development
-                // obviously isn't deployed, and needs no mention.
+                // A sample, or a file that is named for development, needs no mention. So apart from a twin, a file is
+                // only listed if it was skipped for its content.
                 let lacks_swarm_features = file.reason == Reason::NoSign;
                 file.is_local_twin || (lacks_swarm_features && seems_local(&file))
             } else {

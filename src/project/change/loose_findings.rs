@@ -82,6 +82,7 @@ impl RepositoryChange {
                 continue;
             }
 
+            // It will not keep running if a remaining deploy first runs `docker stack rm` for it.
             if today.chosen.iter().any(|it| is_removed_by(removed, it)) {
                 continue;
             }

@@ -185,7 +185,8 @@ struct ExportComparison {
 }
 
 impl ExportComparison {
-    /// Exports and checks the swarm before and after the deploy, and records which warnings and errors are new.
+    /// Finds out which warnings and errors a deploy adds to a running swarm. A swarm has no stack files, so its states
+    /// before and after the deploy are exported as files, and their findings are compared.
     fn of(diff: &Diff, inputs: &DeployInputs, configs: &ConfigContents) -> Self {
         let [old_configs, new_configs] =
             ExportedConfigs::before_and_after(diff, configs, inputs.tree());
@@ -195,12 +196,14 @@ impl ExportComparison {
         let mut findings_after = analyze_export(swarm_after, &new_configs, inputs).report.findings;
         age::compare_with(&FindingTally::of(&findings_before), &mut findings_after);
 
-        // An export has different line numbers from the real files, so its findings are recorded by rule, service and subject.
+        // An export has different line numbers from the real files, so its findings are recorded by rule and service.
         // Info-level findings are left to the caller, which tests whether they point at a changed setting.
         let mut comparison = Self::default();
         for finding in findings_after.iter().filter(|it| it.highest_level() >= Severity::Warning) {
             let rule_and_service = (finding.rule, finding.service.clone());
             *comparison.has_new_finding.entry(rule_and_service).or_default() |= finding.is_new();
+            // A service can have an old and a new finding of one rule. Their subjects, such as a variable's name, tell
+            // them apart.
             if !finding.is_new() {
                 comparison
                     .in_both
@@ -265,8 +268,11 @@ fn is_edited(change: &Change, field: &Field, diff: &Diff) -> bool {
     field.outcome != diff::Outcome::Unknown && (!is_of_image(field) || old != new)
 }
 
-/// Exports the stack of `inputs` from a `state` of the swarm to a stack file in memory, and runs the rules on it.
-/// The deploy's variables and nodes are left out.
+/// Exports the stack of `inputs` from a `state` of the swarm to a stack file in memory, and runs the rules on it. This
+/// makes the findings of two states comparable.
+///
+/// The file is checked on its own, without the deploy's variables and nodes. What that misses is missing for both
+/// states.
 fn analyze_export(
     mut state: DeployedState,
     configs: &ExportedConfigs,
@@ -274,6 +280,7 @@ fn analyze_export(
 ) -> AnalyzedDeploy {
     let mut sources = inputs.sources.clone();
     let config_files = configs.rename_in(&mut state);
+    // Otherwise, the export would replace passwords with variables. Its text is never printed.
     let show_secrets = true;
     let text = Exporter::with_defaults(state, config_files).export(&inputs.name, show_secrets);
     let request = Request {

@@ -36,8 +36,10 @@ impl RepositoryChange {
         }
     }
 
-    /// Marks the findings of `stack` as existing if the last commit that Docker accepts has them too. Without such a
-    /// commit, looks for their lines in the `malformed` version.
+    /// Keeps a change that repairs a `malformed` version of `stack` from being blamed for the findings that the
+    /// mistake, such as wrong indentation, had hidden.
+    ///
+    /// A finding is marked as existing if the last commit that Docker accepts has it too.
     fn mark_uncovered_findings(
         &self,
         stack: &mut StackReport,
@@ -53,6 +55,7 @@ impl RepositoryChange {
             return;
         }
 
+        // There is no such commit, so guess from whether the malformed version already had the finding's line.
         let hidden: Vec<_> =
             stack.findings.iter().map(|it| was_hidden(it, stack, malformed)).collect();
         for (finding, is_hidden) in stack.findings.iter_mut().zip(hidden) {
@@ -92,7 +95,8 @@ fn was_hidden(finding: &Finding, new: &StackReport, old: &StackReport) -> bool {
         && occurrences_in(&old_source.text) >= occurrences_in(&source.text)
 }
 
-/// Whether the `old` stack has a mistake that Docker rejects, and that might be in the service of `finding`.
+/// Whether the `old` version of a stack has a mistake that could have kept the rules from seeing a `finding` of the
+/// `new` one. That takes a mistake which Docker rejects, and which might be in the same service.
 fn has_mistake_that_could_hide(finding: &Finding, new: &StackReport, old: &StackReport) -> bool {
     // With wrong indentation, a service can become a key of the one above it, and a key can become a service. So a name
     // can only be trusted if both versions have it.
@@ -108,6 +112,7 @@ fn has_mistake_that_could_hide(finding: &Finding, new: &StackReport, old: &Stack
         let broken_service = mistake.service.as_ref().filter(is_in_both);
         match (broken_service, own_service) {
             (Some(broken), Some(own)) => broken == own,
+            // Unless both services are known, they might be the same.
             _ => true,
         }
     })

@@ -47,26 +47,31 @@ impl Revert {
 }
 
 impl AssumedBase {
-    /// Checks the `outcome` of deploying `new` after `old` against the history. Returns `None` if the findings stand.
+    /// Checks whether the findings of deploying `new` after `old` rest on a base commit that may never have run. If so,
+    /// returns the specs that probably run instead, and the warnings that replace those findings.
     ///
-    /// The base may not be what runs if Docker rejects it, if Docker stops partway through it, or if it failed CI and
-    /// the change reverts it. Git is only asked if one of the two deploys fails.
+    /// Git is only asked if one of the two deploys fails, because nothing else casts doubt on the base.
     pub(in crate::change) fn find(
         new: &DeployInputs,
         old: &OldState,
         outcome: &DeployAnalysis,
     ) -> Option<Self> {
+        // There is no history to search unless `old` is the base of a change that edits the stack.
         let history = old.edited_history()?;
         let diff = outcome.diff.as_ref()?;
         let findings = &outcome.report.findings;
+        // The change exactly reverts a base that Docker rejects, so the version before that one still runs.
         if let Some(specs) = specs_before_rejected_base(new, old, history, findings) {
             return Some(Self { warnings: Vec::new(), specs });
         }
 
+        // Docker rejects the base, and the history has no version that it accepts.
         if old.fixed_rejection() == Some(&FixedRejection::WithoutHistory) {
             return Self::never_accepted(old, diff, findings);
         }
 
+        // Two doubts remain: Docker stops partway through the base, or the change only seems to fail because it reverts
+        // a commit that failed CI.
         let is_partial = Acceptance::of(old) == Acceptance::Partial;
         if !is_partial && !findings.iter().any(would_fail) {
             return None;
@@ -202,7 +207,10 @@ impl AssumedBase {
         }
     }
 
-    /// If Docker would reject a `change`, gives its object the spec that it had in the `earlier` version.
+    /// Assumes that the base never updated the object of a `change` that Docker would reject. In `self.specs`, the
+    /// object gets the spec that it had in the `earlier` version, or is removed if that version lacks it.
+    ///
+    /// The deploy is judged again on top of these specs, and must not fail at that object a second time.
     fn assume_not_updated(&mut self, change: Option<&Change>, earlier: &Specs) {
         let Some(change) = change.filter(|it| it.outcome == Outcome::Fails) else { return };
         let specs = &mut self.specs;

@@ -23,8 +23,8 @@ pub(super) struct BestMatch {
 }
 
 impl BestMatch {
-    /// Takes one `commit` into account. `comparison` says how the service differs from it. The ancestors of `HEAD` are
-    /// added from the newest to the oldest.
+    /// Updates the search for the commit that is most like a running service with one more `commit`. `comparison` says
+    /// how the two differ. The ancestors of `HEAD` are added from the newest to the oldest.
     ///
     /// If no commit matches, the differing fields of the closest one were probably changed by hand, as with
     /// `docker service scale`.
@@ -44,11 +44,9 @@ impl BestMatch {
             self.differs_outside_git = differs_outside_git;
         }
 
-        // Not every commit may count as the nearest match: a service that was scaled to 1 by hand is not explained by
-        // an old release that also had one replica. `may_be_last_deploy` says that the commit might have the image that
-        // `docker stack deploy` last sent. Once the search has passed such a commit, older ones with another image are
-        // *superseded*, and are skipped. Newer ones still count, because an undo can restore an old image and keep
-        // their settings.
+        // An old release that also had one replica does not explain a service that was scaled to 1 by hand. So once the
+        // search reaches a commit that might have the last deployed image, older ones with another image only count if
+        // they match exactly. Newer ones do count, because an undo can restore an old image and keep their settings.
         let is_superseded = self.has_reached_deployed_image && !may_be_last_deploy;
         self.has_reached_deployed_image |= may_be_last_deploy;
         if is_exact || !is_superseded {
@@ -89,8 +87,8 @@ impl BestMatch {
             // No single commit matches, but one has the image and another has the other fields, as after an undo that
             // only restores an old image.
             Some(of_image) if is_unmatched && found_fields && !self.has_exact => of_image,
-            // A commit's specs match, but the search passed it over, because other values of its variables do not
-            // explain the last update. A variable might have supplied more than one value, which Git cannot show.
+            // A commit matches the running spec, but the last update changed more than other values of single variables
+            // explain. A variable might still have supplied all of that, which Git cannot show.
             _ if found == RunningCommit::NoCommit && self.has_exact => {
                 RunningCommit::Unknown(HistoryGap::OutsideGit)
             }

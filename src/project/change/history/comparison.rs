@@ -158,9 +158,11 @@ fn compare_object(
 ) -> CommitComparison {
     // Collect the API paths of the settings that a deploy of the commit would certainly change.
     let settings: Vec<_> = drift::certain_fields(change).filter(|it| is_setting(it)).collect();
-    let explained = filled_keys::explained_paths(&settings, &prepared.stack.unknown_values.names);
+    // A label such as `routers.${NAME}.tls` only seems to differ from the running `routers.shop.tls`.
+    let same_once_filled =
+        filled_keys::explained_paths(&settings, &prepared.stack.unknown_values.names);
     let differing_paths =
-        settings.iter().map(|it| it.path.as_str()).filter(|it| !explained.contains(it));
+        settings.iter().map(|it| it.path.as_str()).filter(|it| !same_once_filled.contains(it));
     let mut differing_fields: BTreeSet<_> = differing_paths.map(str::to_owned).collect();
     // The image and the values from outside Git are recorded apart from the other fields. A variable from the shell
     // can differ even if the service was deployed from exactly this commit.
@@ -238,6 +240,7 @@ fn is_from_outside_git(
     let is_ignored = |path: &Path| inputs.tree().is_ignored(path);
     let field = field.trim_prefix("TaskTemplate.ContainerSpec.");
 
+    // Any variable of the service might come from one of its ignored env files.
     if field.starts_with("Env") {
         let service = change.key.as_ref().and_then(|it| stack.service(it));
         let directory = inputs.working_dir.join(&stack.working_dir);
@@ -245,7 +248,8 @@ fn is_from_outside_git(
         return files.any(|it| is_ignored(&normalize_path(&directory.join(&it.value))));
     }
 
-    // Some tools put a hash of the content into the name of a secret or config.
+    // `Data` is the content of a config. A service's `Secrets` and `Configs` can depend on such content too, because
+    // some tools put a hash of it into the name.
     let is_of_object = ["Secrets", "Configs", "Data"].iter().any(|it| field.starts_with(it));
     is_of_object && inputs.object_files(stack).iter().any(|it| is_ignored(it))
 }

@@ -5,11 +5,11 @@ use swarm_plan_core::cluster::name_variables::{self, NameVariable};
 use crate::change::history::versions::StackVersions;
 use crate::deploy::StackDeploy;
 
-/// Whether an image or a host name already had this `variable`, as `app:${TAG}` has `TAG`, when the running `services`
-/// that use it were last deployed. Every commit must have it, back to one from before their last updates.
+/// Whether `variable` was already part of an image or a host name, as `TAG` is in `app:${TAG}`, when the running
+/// `services` that use it were last deployed.
 ///
-/// A report may then show the variable's value. Without this test, a pull request could have any private value
-/// printed by making it a tag.
+/// A report may then show its value. Without this test, a pull request could have any private value printed by making
+/// it a tag.
 pub(super) fn has_deployed(
     deploy: &StackDeploy,
     variable: &NameVariable,
@@ -21,7 +21,8 @@ pub(super) fn has_deployed(
     }
     let Some(versions) = StackVersions::of(deploy) else { return false };
     let updates = &deploy.swarm.inventory.reported.updated_at;
-    // The ancestors come newest first, and have to reach back to the service that was updated first.
+    // We don't know which commit was deployed. So every commit must have the variable, from the newest back to one that
+    // precedes the last updates of all these services.
     let deployed_at = services.iter().filter_map(|it| updates.get(it)).min();
 
     let mut has_version = false;

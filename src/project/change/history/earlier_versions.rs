@@ -12,8 +12,8 @@ use crate::change::history::comparison::ComparedSwarm;
 use crate::change::history::versions::{CommittedVersion, StackVersions};
 use crate::repository::disk::history::CommitRange;
 
-/// Returns the earlier versions of the service with this `name` to which a revert can return, newest first. There is
-/// one for each recent commit up to the `running` one: the version just before that commit.
+/// Returns the recent versions of the service `name`, newest first, so that the rules can recognize a deploy that
+/// reverts to one of them. Each is the version just before a recent commit, from the `running` commit backwards.
 ///
 /// `now` is when the `swarm` was read. Returns `None` if the running commit is not recent, or if Git fails.
 pub(super) fn before_recent_commits(

@@ -80,8 +80,8 @@ fn repeated_warnings(timeline: &mut VersionTimeline) -> Vec<Finding> {
         let findings = timeline.reportable_transition(origin.last_without).failures;
         for (_, finding) in findings.iter().filter(|(key, _)| *key == failure) {
             let mut warning = conditional_warning(finding, &condition);
-            // If a change can have this effect on purpose, `conditional_warning` takes care of offering an ignore
-            // comment.
+            // If a change can have this effect on purpose, `conditional_warning` has already offered an ignore comment.
+            // For any other failure, the help has to.
             if finding.can_be_planned() {
                 warning.help("revert that change, unless it is already deployed");
             } else {
@@ -110,6 +110,7 @@ fn unresolved_failures(timeline: &mut VersionTimeline) -> BTreeMap<FailureKey, F
     let mut unresolved = BTreeMap::new();
     let Some(mut newer) = timeline.previous(NEW) else { return unresolved };
 
+    // Walk back through pairs of consecutive versions, up to a limit on the number of versions and of commits.
     while newer.is_within_reach_of(NEW)
         && let Some(older) = timeline.previous(newer)
         && timeline[older].age <= MAX_AGE

@@ -65,8 +65,8 @@ fn find_in_environment(
     swarm: &Cluster,
     services: &[AskedService],
 ) -> ServiceHistories {
-    // Most deploys only release new images. The running commit then only matters if `HEAD` lacks it, so the slow search
-    // is skipped if the clone has no such commit.
+    // If the deploy only releases new images, all that matters is whether a service runs a commit that `HEAD` lacks.
+    // The slow search is skipped if the clone has no such commit.
     let is_newest = || HeadCommit::of_deploy(deploy).is_some_and(|it| it.contains_all_commits());
     if services.iter().all(|it| it.is_plain_release) && is_newest() {
         return ServiceHistories::new();
@@ -95,10 +95,11 @@ fn histories_without_commits(
     services: &[AskedService],
 ) -> ServiceHistories {
     let head = HeadCommit::of_deploy(deploy);
-    // Someone who edits files without Git has the newest ones, but a CI job can be a rerun for an old commit.
+    // The files might be outdated if this is a CI job, which can be a rerun for an old commit. Someone who edits files
+    // without Git has the newest ones.
     let is_job = ["CI", "GITHUB_WORKSPACE"].iter().any(|it| variables.contains_key(*it));
-    // A job's files are up to date too if it runs in a repository and generates them outside it, or if they were
-    // exported from the running stack.
+    // That doubt only remains if the job has no repository at all, and has not exported the files from the running
+    // stack. A job that runs in a repository has generated any files outside it.
     let runs_in_repository =
         || absolute(".".as_ref()).is_ok_and(|it| is_repository(&root_of(&it, &Disk), &Disk));
     let is_job_without_repository =

@@ -110,8 +110,9 @@ impl StackCommits {
         }
     }
 
-    /// Selects the commits that change the file at an absolute path.
+    /// Adds the file at an absolute `path` to the inputs, so that the search also finds the commits that change it.
     fn add_input(&mut self, path: &Path) {
+        // For a known input, save the search for its repository on the disk.
         let known = path.strip_prefix(&self.root).ok().and_then(Path::to_str);
         if known.is_some_and(|it| self.inputs.contains(it)) {
             return;
@@ -121,6 +122,7 @@ impl StackCommits {
         let submodule = root_of(path, &Disk);
         let is_in_submodule = submodule != self.root && submodule.starts_with(&self.root);
         let path = if is_in_submodule { &submodule } else { path };
+        // No commit can change a file outside the repository.
         let Ok(path_in_repository) = path.strip_prefix(&self.root) else { return };
 
         let name = path_in_repository.to_string_lossy().replace('\\', "/");

@@ -231,7 +231,8 @@ impl<'a> VersionTimeline<'a> {
         })
     }
 
-    /// Returns the newest version before `version` that Docker accepts to at least this degree.
+    /// Returns the newest version of the stack before `version` with which Docker gets at least as far as `least`, such
+    /// as partway through the deploy. Returns `None` if the history ends first, or after [`MAX_VERSIONS`] versions.
     pub(super) fn deployable_before(
         &mut self,
         version: Position,
@@ -239,6 +240,7 @@ impl<'a> VersionTimeline<'a> {
     ) -> Option<Position> {
         let mut candidate = version.older();
         while candidate.is_within_reach_of(version) {
+            // A position is an index into `self.versions`, which are read from Git on demand.
             if candidate.0 == self.versions.len() {
                 self.read_older()?;
             }
@@ -273,8 +275,8 @@ impl<'a> VersionTimeline<'a> {
         let mut target = self.previous(version)?;
         let mut oldest_reverted = None;
         while self.transition(target, version).has(failure) {
-            // Reading versions is slow. After a few, give up if the oldest one within reach is like the base too, as
-            // after many patch releases of PostgreSQL 16.
+            // Reading versions is slow. After a few, give up if even the oldest version within reach is like the base.
+            // For example, after many patch releases of PostgreSQL 16, a change to 17 is not a revert.
             let is_long_search = version == NEW && target == LAST_LIKELY_REVERT;
             if is_long_search && self.is_base_established(failure) {
                 return None;

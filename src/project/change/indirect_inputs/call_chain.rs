@@ -349,7 +349,8 @@ impl ChangeReach {
     fn changed_in_directories(&self, script: &str, statement: &Statement) -> Vec<String> {
         let is_substitution =
             statement.file_use == FileUse::Assignment && !statement.commands.is_empty();
-        if statement.file_use < FileUse::UnknownProgram && !is_substitution {
+        let runs_unknown_program = statement.file_use >= FileUse::UnknownProgram;
+        if !runs_unknown_program && !is_substitution {
             return Vec::new();
         }
 
@@ -441,7 +442,7 @@ impl ChangeReach {
         }
 
         // `shop_*` does not look like a path. `*.json` would match unrelated files, so a pattern needs a letter outside
-        // its extension. `is_specific` itself only knows the extensions of YAML.
+        // its extension. `is_specific` tests that, but only strips `.yml` and `.yaml` itself.
         let stem = written.trim_end_matches(".json").trim_end_matches(".sh");
         if !written.contains(['.', '/']) || !is_specific(stem) {
             return Vec::new();

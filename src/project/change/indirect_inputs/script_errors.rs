@@ -30,8 +30,11 @@ impl ChangeReach {
         self.leads_to_deploy(file).then_some(error)
     }
 
-    /// Returns the first line, counted from 1, that ends in CRLF in a shell script that had no such line before.
+    /// Returns the first line, counted from 1, that the change breaks by giving a shell script CRLF line ends. A shell
+    /// takes the CR for part of the command. Returns `None` if the script had such a line before.
     fn new_carriage_return(&self, file: &str) -> Option<usize> {
+        // Only the files that a shell reads are checked: its scripts, and whatever a deploy sources, such as
+        // `live.conf`.
         if !self.sourced.contains(file) && !is_for_shell(file, self.versions(file).text()) {
             return None;
         }

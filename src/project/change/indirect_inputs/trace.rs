@@ -102,12 +102,11 @@ struct Readers {
 }
 
 impl Readers {
-    /// Returns the input of the deploy that a definition of `dependency` leads to. If the stack uses `${TAG}` and a
+    /// Returns which input of the deploy is affected by a definition of `dependency`. If the stack uses `${TAG}` and a
     /// script has `TAG=$version`, that is `TAG` for a definition of either variable.
     ///
-    /// `audience` has the statements that can see the definition, such as the rest of the function for a `local`. It is
-    /// `None` if anything might. Returns `None` if neither the deploy nor a statement that uses `dependency` can see
-    /// it.
+    /// `audience` is what can see the definition, such as the enclosing function for a `local`, or `None` if anything
+    /// might. The result is `None` if neither the deploy nor a statement that uses `dependency` can see it.
     fn input_behind(
         &self,
         dependency: &TracedDependency,
@@ -302,7 +301,9 @@ impl<'a> Trace<'a> {
         }
 
         let name = path::name(file);
-        // In a loop over stacks, `$stack/settings.conf` matches a file of each one. Only this stack's copy matters.
+        // A file in another stack's directory belongs to that stack, unless it is *shared*: a script outside that
+        // directory refers to it. But in a loop over stacks, `$stack/settings.conf` refers to a file of each one, and
+        // then only this stack's own copy matters.
         let has_own_copy = || {
             let folder = self.unknowns.stack_files.first().map_or("", |it| path::folder(it));
             reach.overview.files.binary_search(&[folder, "/", name].concat()).is_ok()
@@ -319,6 +320,8 @@ impl<'a> Trace<'a> {
             return true;
         }
 
+        // Application code and documents define nothing for the deploy. Such a file only matters if it is among the
+        // changed ones, because a command can run or read it, as in `python3 render.py`.
         let is_application_or_document =
             is_application_file(file) || detect_script_format(file) == Some(ScriptFormat::Document);
         is_application_or_document && !reach.changed.contains(file)
@@ -512,13 +515,11 @@ impl<'a> Trace<'a> {
         new.sets_variable
     }
 
-    /// Returns the defining statements of a dependency in `outline`, which is one version of `file`. Adds what they use
-    /// to the work list, and records the changed files that they read. Jobs that `usage` does not include are skipped.
+    /// Returns the statements that define a dependency in `outline`, which is one version of `file`. The caller
+    /// compares them for the old and the new version. Jobs that `usage` does not include are skipped.
     ///
-    /// If `file` is a settings file that assigns the traced variable, also adds `file` to `assigning_settings_files`.
-    ///
-    /// For example, `TAG=$PREFIX-$(cat VERSION)` defines `TAG`, adds `PREFIX` to the work list, and reads `VERSION`.
-    /// The caller compares the results for the old and the new version of `file`.
+    /// It also follows what these statements use. For example, `TAG=$PREFIX-$(cat VERSION)` defines `TAG`, so `PREFIX`
+    /// is queued to be traced too, and `VERSION` is recorded as affecting the deploy if it has changed.
     fn trace_in_version(
         &mut self,
         dependency: &TracedDependency,
@@ -555,6 +556,7 @@ impl<'a> Trace<'a> {
                 // Make's `TAG ?= 1` and the shell's `TAG=${TAG:-1}` are only defaults, which the environment overrides.
                 let is_default = text.contains("?=") || used_variables.contains(name);
                 sets_variable |= !is_default;
+                // Later steps need to know from which settings files, such as `live.conf`, the variables come.
                 if !file.is_script {
                     self.assigning_settings_files.insert(&file.path);
                 }
@@ -675,9 +677,8 @@ impl<'a> Trace<'a> {
         chain_files: &[(Arc<FileVersions>, &ChainFile)],
     ) {
         // A plain value such as `CONFIG=app.conf` names a file without reading it, so an edit of that file does not
-        // matter. The exception is a *helper* variable, which is not one of the stack's unknown variables, but is used
-        // to compute one. In `FILE=VERSION; TAG=$(cat $FILE)`, only the assignment to `FILE` names the file that is
-        // read.
+        // matter. It does for a *helper* variable, from which a script computes a variable of the stack: in
+        // `FILE=VERSION; TAG=$(cat $FILE)`, only the assignment to `FILE` names the file that is read.
         let is_literal = dependency.is_single_value() && !may_run_command(&statement.text);
         if is_literal && !self.is_helper_variable(dependency) {
             return;
@@ -781,7 +782,7 @@ impl<'a> Trace<'a> {
         }
 
         // A settings file that a program gets, as in `render site.conf`, might be turned into the stack file or into a
-        // variable. That only matters if we have found no other source for the one or the other.
+        // variable. That only matters if the stack's source is unknown, or if it has a variable that no script sets.
         let is_program_input =
             usage.is_loaded && !is_used_directly && !self.reach.is_sample_or_unused(path);
         is_program_input

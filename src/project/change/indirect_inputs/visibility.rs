@@ -77,6 +77,7 @@ impl<'a> Visibility<'a> {
         file: &'a str,
         usage: &ChainFile,
     ) -> Option<Rc<Audience>> {
+        // The variables of a shell script end with it if another script only starts it, and never sources it.
         let runs_in_child_process = !usage.is_entry_point
             && !usage.may_be_sourced
             && detect_script_format(file) == Some(ScriptFormat::Shell);
@@ -86,9 +87,11 @@ impl<'a> Visibility<'a> {
             !self.scripts.contains_key(file) && file.rsplit('.').next() == Some("sh");
         let whole_file = &outline.statements[..];
         let block = match &assignment.lifetime {
+            // The variable is local to a function or a subshell.
             Lifetime::Block(indexes) => &outline.statements[indexes.clone()],
             Lifetime::Process if runs_in_child_process => whole_file,
             Lifetime::Unlimited if runs_in_child_process && only_sets_variables => whole_file,
+            // The variable can outlive the file, or it is only text, as in `echo TAG=1 > .env`.
             Lifetime::Process | Lifetime::Unlimited => return None,
         };
 

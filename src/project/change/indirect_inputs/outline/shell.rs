@@ -428,8 +428,8 @@ fn classify_file_use(program: &str, arguments: &[String], exports_output: bool) 
         return if exports_output { FileUse::LoadsVariables } else { FileUse::Reads };
     }
 
-    // A wrapper can add variables, as in `with-settings live.conf -- docker stack deploy`. One without a word of its
-    // own, as in `retry 3 docker stack deploy`, names nothing to take them from.
+    // A wrapper can add variables, as in `with-settings live.conf -- docker stack deploy`. If its own arguments have no
+    // letters, as in `retry 3 docker stack deploy`, they name nothing to take variables from.
     let docker_index = arguments.windows(2).position(|it| it == ["docker", "stack"]);
     let is_wrapper =
         docker_index.is_some_and(|index| arguments[..index].concat().contains(char::is_alphabetic));

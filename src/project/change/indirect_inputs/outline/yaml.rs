@@ -195,10 +195,11 @@ impl ScriptOutline {
 
         let file_use =
             if is_read_only_program(action) { FileUse::Reads } else { FileUse::UnknownProgram };
-        // An action that may edit a stack file is recorded in lower case, and is looked up here by that name.
-        let name = action.to_lowercase();
+        // Discovery lists the actions that may edit a stack file in lower case, so the text needs that spelling too.
+        let lowercase = action.to_lowercase();
         // The text lists the files that can define a local action such as `./ci/ship`, so that they are followed.
-        let text = format!("{name} {action} {action}/action.yml {action}/action.yaml {inputs}");
+        let text =
+            format!("{lowercase} {action} {action}/action.yml {action}/action.yaml {inputs}");
         self.add_command(
             text,
             vec![ParsedCommand::synthetic(action, &inputs, None)],
@@ -224,7 +225,8 @@ fn node_text(node: &Node) -> String {
     node_text_at_depth(node, 0)
 }
 
-/// Like [`node_text`], for a node at nesting level `depth`. Levels beyond [`MAX_DEPTH`] are left out.
+/// Flattens a YAML node into text, so that two versions of a step can be compared, and searched for variables and
+/// paths. Keys that only hold metadata are left out, and so is whatever is nested deeper than [`MAX_DEPTH`].
 fn node_text_at_depth(node: &Node, depth: usize) -> String {
     match &node.value {
         _ if depth > MAX_DEPTH => String::new(),
