@@ -395,6 +395,8 @@ fn resolve_deploys<'f>(
 
     for deploy in &facts.deploys {
         let resolved = resolve::resolve(world, facts, steps, deploy);
+        // An example in a document need not lead to a stack. Nor does a sourced helper, which lacks its caller's
+        // variables when it is interpreted by itself.
         let is_unresolved = deploy.evidence == DeployEvidence::Deployed
             && resolved.deployments.is_empty()
             && !facts.helper_runs.contains(&deploy.run);
@@ -408,6 +410,7 @@ fn resolve_deploys<'f>(
             lines_with_file.insert((&deploy.path, deploy.line));
         }
 
+        // Beyond a limit, such as that on combinations of files, a script's command may deploy further stacks.
         if deploy.evidence == DeployEvidence::Deployed {
             let cut_line = |limit| FileGap::beyond(limit, &deploy.path, Some(deploy.line));
             cut_lines.extend(resolved.exceeded_limits.all().into_iter().map(cut_line));
@@ -418,6 +421,7 @@ fn resolve_deploys<'f>(
         }
     }
 
+    // A command is not reported if the settings exclude its script or its file.
     let wanted = unresolved.iter().filter(|it| !unread_deploys::is_excluded(it, declarations));
     let unresolved_lines: BTreeSet<_> = wanted.map(|it| (&it.path, it.line)).collect();
     let lost = unresolved_lines.difference(&lines_with_file);
@@ -461,7 +465,7 @@ fn choose_stacks(
     keep_requested(world, &mut stacks);
 
     let (guessed, left_out) = guess_stacks(world, &context, &stacks, missing_bases, set_aside);
-    let guessed = guessed.into_iter().map(|it| with_comment(world, it)).collect();
+    let guessed = guessed.into_iter().map(|it| with_deploy_from_comment(world, it)).collect();
     evidence::add(world, &mut stacks, guessed);
 
     stacks.sort_by(|DiscoveredStack { stack: a, .. }, DiscoveredStack { stack: b, .. }| {
@@ -470,7 +474,8 @@ fn choose_stacks(
     Choice { stacks, left_out, context }
 }
 
-/// Collects the facts about the repository that the heuristics need.
+/// Collects the facts about the whole repository that help to guess whether a file is a stack, when no command deploys
+/// it. For example, a file is less likely to be one if Compose starts it. `deployed` are the stacks that commands name.
 fn repository_context(
     world: &DiscoveryFiles,
     facts: &ScriptFacts,
@@ -480,8 +485,10 @@ fn repository_context(
     let files = deployed.iter().flat_map(|it| &it.stack.files);
     RepositoryContext {
         folders: files.map(|it| path::folder(it).to_owned()).collect(),
+        // These files need no sign of Swarm, because most of their siblings have one.
         among_stacks: siblings::among_stacks(world),
         started: started_files(world, facts),
+        // A document or a comment tells its reader to start these files with Compose.
         instructed: compose_instructions::started_with_compose(world, scripts, deployed.is_empty()),
         has_production: world.stack_files.keys().any(|it| role::is_for_production(it)),
         purposes: purpose::PathPurposes::of(
@@ -565,11 +572,12 @@ fn guess_stacks(
         });
     let (mut stacks, mut left_out) = heuristics::stacks(world, candidates.collect(), context);
 
-    // A link and its target are one stack, so the link only counts if the target would be skipped.
+    // A symbolic link such as `stack.yml -> web.yml` and its target are one stack, which must be checked only once.
     stacks.retain(|stack| {
         let Some(target) = stack.files.last().and_then(|it| linked_file(world, it)) else {
             return true;
         };
+        // The link stands for a target that is unknown or was skipped, and such a target is not listed as skipped.
         let was_skipped = left_out.extract_if(.., |it| it.path == target).count() > 0;
         was_skipped || !world.stack_files.contains_key(&target)
     });
@@ -593,8 +601,9 @@ fn linked_file(world: &DiscoveryFiles, file: &str) -> Option<String> {
     if may_be_link { link_target(&tree.root, file).filter(|it| it != file) } else { None }
 }
 
-/// Returns the candidate for files that resemble a stack. A comment in them may describe their deploy.
-fn with_comment(world: &DiscoveryFiles, stack: StackDefinition) -> DiscoveredStack {
+/// Turns a guessed `stack` into a discovered one. If its last file has a comment such as
+/// `# docker stack deploy -c web.yml shop`, the stack takes that name, and counts as documented instead of guessed.
+fn with_deploy_from_comment(world: &DiscoveryFiles, stack: StackDefinition) -> DiscoveredStack {
     let mut found = DiscoveredStack::from(stack);
     let Some(file) = found.stack.files.last() else { return found };
     let Some(summary) = world.stack_files.get(file) else { return found };
@@ -612,8 +621,10 @@ fn with_comment(world: &DiscoveryFiles, stack: StackDefinition) -> DiscoveredSta
     found
 }
 
-/// Adds env files, variables and generated files to each stack. If no deploy command has identified
-/// the deploy tool, uses the one that `tools` has for one of the stack's files.
+/// Adds to each stack what the rest of the repository shows about its deploy: the builds of its images, its env files,
+/// variables and generated files, and the tool that deploys it.
+///
+/// `tools` has the stack files whose content shows their tool. That counts only if no deploy command shows one.
 fn complete_stacks(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],
@@ -624,22 +635,26 @@ fn complete_stacks(
 ) {
     let with_examples = stack_inputs::with_examples(world.tree);
     let writes = written_files::by_file(world, facts.made.iter());
+    // Rules look at source code only for the images that the repository builds.
     let source_code = (!facts.builds.is_empty())
         .then(|| Arc::new(SourceCode::among(&world.tree.root, &world.tree.files)));
-    // Any script with this command may be how a local build is released, even one that is not followed.
-    let may_force_update =
+    let has_service_update =
         LazyCell::new(|| scripts.iter().any(|it| it.text.contains("service update")));
 
     for DiscoveredStack { stack, facts: own, .. } in stacks {
         own.method.source_code.clone_from(&source_code);
         own.method.builds = facts.builds.of_stack(own);
-        if !own.method.builds.unpushed_elsewhere.is_empty() && *may_force_update {
+        // A rule warns about an image that another script builds and never pushes. But `docker service update` in any
+        // script, even one that is not followed, may be how that image is released.
+        if !own.method.builds.unpushed_elsewhere.is_empty() && *has_service_update {
             own.method.builds.unpushed_elsewhere.clear();
         }
         stack_inputs::complete(world, &writes, &own.method, &with_examples, stack);
         own.method.compose_use = heuristics::compose_use(stack, context);
 
         let from_contents = || stack.files.iter().find_map(|file| tools.get(file).copied());
+        // `!reset` and `!override` mean something only to Compose, so a guessed stack with them is taken to pass
+        // through `docker compose config`.
         let from_tags = || {
             let is_merged_by_compose = own.evidence == DeployEvidence::Resembles
                 && stack.from == Origin::Look

@@ -125,7 +125,8 @@ impl Project {
         Ok(Self::discover(tree, settings, declarations.completed_by(work_tree)))
     }
 
-    /// Discovers the stacks of `tree`, and combines them with those of the `declarations`.
+    /// Discovers the stacks of `tree`, and combines them with the `[[stacks]]` entries of the settings, which are in
+    /// `declarations`.
     fn discover(tree: &Tree, settings: SettingsCache, declarations: StackDeclarations) -> Self {
         let _phase = Phase::start("discovery");
 
@@ -169,9 +170,11 @@ impl Project {
         forgotten_variables::record_environments(tree, &project.stacks, &mut project.facts);
         label::identify(&project.root, &project.stacks, &mut project.facts);
         project.index_by_file();
+        // `add_discovered` skips the base of an overlay that the settings list, but another stack may use that file.
         project
             .left_out
             .retain(|it| it.reason != Reason::NoSign || !project.by_file.contains_key(&it.path));
+        // The list of all stack names shows whether a running stack was renamed, so it must cover every directory.
         if project.is_whole() {
             project.names = Arc::new(DeployedNames::of(&project.stacks, &project.facts));
         }
@@ -433,8 +436,11 @@ impl Project {
         };
 
         let file = self.relative(path);
+        // Git ignores the file, or it is outside the repository, in an unfetched submodule, or in `given-files`.
         elsewhere.may_have(path, files)
+            // The user is meant to create it from a sample, such as `app.env.example`.
             || has_sample(&world, &file)
+            // A script or a tool that names the file may supply it.
             || tree.is_named_by_deploy_code(&file)
     }
 }

@@ -33,95 +33,122 @@ pub(crate) struct DiscoveryResults<'a, 't> {
     pub(crate) named_files: &'a [ScriptPath],
 }
 
+/// What the repository as a whole says about the chance that a skipped file is deployed.
+struct KnownDeploys {
+    /// Whether the inputs of some deploy command were not found, so that it could use any file.
+    has_unknown_source: bool,
+    /// Whether a script, a document or the settings name every stack. A file that none of them names is then unlikely
+    /// to be one.
+    are_all_found: bool,
+    /// The directories that may have the base of a skipped production override, such as `compose.prod.yml`.
+    above_overlays: BTreeSet<String>,
+}
+
 impl DiscoveryResults<'_, '_> {
     /// Returns the paths of the skipped files that a real deploy might still use. Skipping such a file leaves a gap in
     /// the check, whereas skipping a sample doesn't.
     ///
-    /// The reason for skipping a file decides. The first three arms take precedence over the rest, which guess from its
-    /// path and content.
+    /// A file that probably is a whole stack gets the weight `Stack`, so that the report cannot claim success.
     pub(crate) fn possibly_deployed(
         &self,
         left_out: &[ExcludedStackFile],
     ) -> BTreeMap<String, GapWeight> {
-        // A deploy command whose inputs were not found could use any file.
-        let has_unknown_source = self.gaps.iter().any(|it| it.reads.is_empty());
-        // If a script, a document or the settings name every stack, a file that none of them names is unlikely to be
-        // one.
-        let knows_all_deploys = !has_unknown_source
-            && !self.stacks.is_empty()
-            && self.stacks.iter().all(|it| it.facts.evidence > DeployEvidence::Resembles);
-        // These directories may have the base of a skipped production override, such as `compose.prod.yml`.
-        let above_overlays: BTreeSet<String> = left_out
-            .iter()
-            .filter(|it| it.reason == Reason::Override && is_for_production(&it.path))
-            .flat_map(|it| path::ancestors(path::folder(&it.path)))
-            .collect();
+        let deploys = self.known_deploys(left_out);
+        let named_in_commands = self.files_of_deploy_commands();
 
-        let may_be_deployed = |ExcludedStackFile { path: file, reason }: &ExcludedStackFile| {
-            let summary = self.world.stack_files.get(file);
-            // The file has something that means nothing to Compose, or is named for a swarm.
-            let is_for_swarm = summary.is_some_and(|it| needs_swarm(file, it));
-            let is_unlisted = self.declarations.are_complete_at(file);
-            match reason {
-                // The user has ruled it out, or it has nothing to run.
-                Reason::Excluded | Reason::NoServices => false,
-                // A command deploys it, together with a file that exists only at deploy time.
-                Reason::MadeBase(_) => true,
-                // With `discover = false`, a file that needs a swarm may have been forgotten in the list.
-                _ if is_unlisted && is_for_swarm => true,
-                Reason::Sample => false,
-                // The file is not usable as it is, so its text decides: it must describe containers, and not be an
-                // example or a test.
-                Reason::Template | Reason::Unreadable => {
-                    !self.context.purposes.is_illustration(file)
-                        && has_containers(file, &self.world.stack_text(file))
-                }
-                // An override might be merged into a deploy. The exception is a default name of Compose, such as
-                // `compose.override.yml`, which suggests local use unless the file needs a swarm.
-                Reason::Override => is_for_swarm || !is_read_by_compose(file),
-                // The file has no hint of Swarm. It is ruled out if a stack beside it has its services, as after `convert`, or
-                // if it has a default name of Compose and all deploys are known.
-                Reason::NoSign if is_unlisted => true,
-                Reason::NoSign => {
-                    !((knows_all_deploys && is_read_by_compose(file))
-                        || self.has_version_for_swarm(file))
-                }
-                // A key such as `build` is the only sign of Compose, and might be a mistake.
-                Reason::Development if self.is_kept_with_stacks(file) => true,
-                // The file seems to be for Compose. That is believed if all deploys are known, or its path has a word
-                // such as `dev` or `local`.
-                Reason::Development if knows_all_deploys || is_named_local(file) => false,
-                // Otherwise, it can be deployed in two ways. A `compose.yml` can be the base of a skipped
-                // `compose.prod.yml`. Or no script starts it with Compose, and it needs a swarm or might be the input
-                // that a command lacks.
-                Reason::Development => {
-                    let is_started_by_compose = self.context.started.contains_key(file);
-                    let may_be_base = is_read_by_compose(file)
-                        && !file.contains(".override.")
-                        && above_overlays.contains(path::folder(file));
-                    let may_reach_swarm = is_for_swarm || has_unknown_source;
-                    may_be_base || (may_reach_swarm && !is_started_by_compose)
-                }
-            }
-        };
-
-        // The weight says how much the gap can hide. A file that was skipped on a guess, although a deploy command
-        // spells out its path, probably is a whole stack.
-        let named = self.files_of_deploy_commands();
         let weighed = left_out.iter().filter_map(|file| {
-            let is_named = named.contains(&file.path)
-                && matches!(
-                    file.reason,
-                    Reason::Development | Reason::NoSign | Reason::Override | Reason::Sample
-                );
-            let weight = if is_named || self.is_probably_stack(file) {
+            let is_skipped_on_guess = matches!(
+                file.reason,
+                Reason::Development | Reason::NoSign | Reason::Override | Reason::Sample
+            );
+            // A deploy command that spells out the file's path outweighs such a guess.
+            let is_guess_doubtful = is_skipped_on_guess && named_in_commands.contains(&file.path);
+            let weight = if is_guess_doubtful || self.is_probably_stack(file) {
                 GapWeight::Stack
             } else {
-                may_be_deployed(file).then_some(GapWeight::Usual)?
+                self.may_be_deployed(file, &deploys).then_some(GapWeight::Usual)?
             };
             Some((file.path.clone(), weight))
         });
         weighed.collect()
+    }
+
+    fn known_deploys(&self, left_out: &[ExcludedStackFile]) -> KnownDeploys {
+        let has_unknown_source = self.gaps.iter().any(|it| it.reads.is_empty());
+        let are_all_found = !has_unknown_source
+            && !self.stacks.is_empty()
+            && self.stacks.iter().all(|it| it.facts.evidence > DeployEvidence::Resembles);
+        let above_overlays = left_out
+            .iter()
+            .filter(|it| it.reason == Reason::Override && is_for_production(&it.path))
+            .flat_map(|it| path::ancestors(path::folder(&it.path)))
+            .collect();
+        KnownDeploys { has_unknown_source, are_all_found, above_overlays }
+    }
+
+    /// Whether a real deploy might use a file, despite the `reason` for which discovery has skipped it.
+    fn may_be_deployed(
+        &self,
+        ExcludedStackFile { path: file, reason }: &ExcludedStackFile,
+        deploys: &KnownDeploys,
+    ) -> bool {
+        // The file has something that means nothing to Compose, or is named for a swarm.
+        let is_for_swarm = self.world.stack_files.get(file).is_some_and(|it| needs_swarm(file, it));
+        // With `discover = false`, only the stacks in the settings are checked, and the user may have forgotten one.
+        let may_be_forgotten = self.declarations.are_complete_at(file);
+
+        match reason {
+            // The user has ruled it out, or it has nothing to run.
+            Reason::Excluded | Reason::NoServices => false,
+            // A command deploys it, together with a file that exists only at deploy time.
+            Reason::MadeBase(_) => true,
+            _ if may_be_forgotten && is_for_swarm => true,
+            Reason::Sample => false,
+            // The file is not usable as it is, so its text decides: it must describe containers, and not be an example
+            // or a test.
+            Reason::Template | Reason::Unreadable => {
+                !self.context.purposes.is_illustration(file)
+                    && has_containers(file, &self.world.stack_text(file))
+            }
+            // An override might be merged into a deploy, but the name `compose.override.yml` suggests local use.
+            Reason::Override => is_for_swarm || !is_read_by_compose(file),
+            // The file has no hint of Swarm, but a stack needs none.
+            Reason::NoSign if may_be_forgotten => true,
+            // It is for Compose if it is a `compose.yml` that no deploy names, or if a stack beside it has its
+            // services, as after `swarm-plan convert`.
+            Reason::NoSign => {
+                let is_for_compose = (deploys.are_all_found && is_read_by_compose(file))
+                    || self.has_version_for_swarm(file);
+                !is_for_compose
+            }
+            Reason::Development => self.may_deploy_compose_file(file, is_for_swarm, deploys),
+        }
+    }
+
+    /// Whether a deploy might use a file that was skipped because it seems to be for local development with Compose.
+    /// `is_for_swarm` says that it also has something that only Swarm reads, or is named for a swarm.
+    fn may_deploy_compose_file(
+        &self,
+        file: &str,
+        is_for_swarm: bool,
+        deploys: &KnownDeploys,
+    ) -> bool {
+        // Among the stacks, a key such as `build` is its only sign of Compose, and might be a mistake.
+        if self.is_kept_with_stacks(file) {
+            return true;
+        }
+        // The guess is confirmed if no deploy is left that could use it, or its path has a word such as `dev`.
+        if deploys.are_all_found || is_named_local(file) {
+            return false;
+        }
+
+        // A `compose.yml` can be the base of a skipped `compose.prod.yml`, even if developers run it too.
+        let may_be_base = is_read_by_compose(file)
+            && !file.contains(".override.")
+            && deploys.above_overlays.contains(path::folder(file));
+        // It may also be a stack of its own, or the input that a deploy command lacks, unless Compose starts it.
+        let may_reach_swarm = is_for_swarm || deploys.has_unknown_source;
+        may_be_base || (may_reach_swarm && !self.context.started.contains_key(file))
     }
 
     /// Returns the paths of the files of the repository that `named_files` mean.
@@ -227,6 +254,7 @@ impl DiscoveryResults<'_, '_> {
 
 /// Whether a file has `deploy` keys only to reserve devices, which is how Compose gives a container a GPU.
 fn only_reserves_devices(text: &str) -> bool {
+    // A search of the text saves parsing most files.
     if !text.contains("devices") {
         return false;
     }

@@ -25,8 +25,11 @@ pub(crate) fn with_examples<'t>(tree: &'t Tree) -> BTreeSet<&'t str> {
     examples.map(|it| path::folder(it)).collect()
 }
 
-/// Completes a stack from the files around it. Adds its `.env` file, the variables that are always
-/// set, and the files that the deploy creates.
+/// Completes a stack from the files around it. Adds its `.env` file, the variables that are always set, and the files
+/// that the deploy creates, which are not to be reported as missing.
+///
+/// `writes` has the commands that write files. `with_examples` has the directories with a file such as `.env.example`,
+/// which suggests that the deploy has more variables than the repository shows.
 pub(crate) fn complete(
     world: &DiscoveryFiles,
     writes: &written_files::WritesByFile,
@@ -34,8 +37,10 @@ pub(crate) fn complete(
     with_examples: &BTreeSet<&str>,
     stack: &mut StackDefinition,
 ) {
-    // If the deploy is known not to load its `.env`, an example of that file says nothing about its variables.
-    if method.lost_variables.iter().all(|it| it.cause != VariableLoss::OnlyInWrittenDotenv) {
+    // If a script writes a `.env` and never loads it, an example of that file says nothing about the deploy.
+    let ignores_dotenv =
+        method.lost_variables.iter().any(|it| it.cause == VariableLoss::OnlyInWrittenDotenv);
+    if !ignores_dotenv {
         add_dot_env(world.tree, with_examples, stack);
     }
     settle_given_variables(world, stack);

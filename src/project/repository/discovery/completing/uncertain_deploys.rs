@@ -22,41 +22,21 @@ const PROGRAMS: [&str; 12] =
 /// `deploy.sh` deploys an `out.yml` of unknown origin, that may be an edited version of a guessed `stack.yml`. If
 /// the command clearly belongs to that stack, its `--prune` applies too.
 ///
-/// `gaps` say which files the `unfollowed` commands read. A command can be reached in several ways, and is in
-/// `given_up` only if none leads to a file.
+/// The `unfollowed` commands led to no stack. `gaps` say which files they read, and `given_up` has the lines that are
+/// reported as not followed.
 pub(crate) fn record(
     unfollowed: &DeployGaps,
     gaps: &[DeployGap],
     given_up: &[FileGap],
     stacks: &mut [DiscoveredStack],
 ) {
-    // Nothing is known about what the command deploys: no way to it leads to a stack file, and its gaps name no file of
-    // the repository, such as a template, from which its input is made.
-    let lacks_source = |command: &DeployCommand| {
-        let is_given_up =
-            given_up.iter().any(|it| it.path == command.path && it.line == Some(command.line));
-        let mut its_gaps =
-            gaps.iter().filter(|it| it.script == command.path && it.line == command.line);
-        is_given_up && its_gaps.all(|it| it.reads.is_empty())
-    };
     // A command that deploys a file of unknown origin might deploy a processed version of any guessed stack. That
     // is not so for `-c "$1"`, which passes a file on as it is.
     let mut without_source = unfollowed.commands.to_vec();
-    without_source.retain(|it| !passes_any_file(it) && lacks_source(it));
+    without_source.retain(|it| !passes_any_file(it) && lacks_source(it, gaps, given_up));
     let without_source = DeployGaps {
         commands: &without_source,
         entries_by_files: unfollowed.entries_by_files.clone(),
-    };
-
-    // Other commands seem to name a stack's file, but deploy something else: the `ready/shop.yml` that a program makes
-    // from `stacks/shop.yml`, or a `stack.yml` that is first generated again from `stack.yml.in`.
-    let command_near = |files: &[String]| {
-        let file = files.first()?;
-        let gap = gaps.iter().find(|it| it.reads.contains(file))?;
-        let mut commands = unfollowed
-            .that_might_deploy(files)
-            .filter(|it| it.path == gap.script && it.line == gap.line);
-        commands.find(|it| it.paths().any(|deployed| path::name(deployed) == path::name(file)))
     };
 
     for DiscoveredStack { stack, facts, .. } in stacks {
@@ -66,14 +46,14 @@ pub(crate) fn record(
             (Origin::Look, DeployEvidence::Resembles) if stack.files.len() > 1 => {
                 Some(UnknownDeployment::GuessedMerge)
             }
-            // A single guessed file is in doubt only if there is such a command.
+            // A single guessed file is in doubt only if some command might deploy a processed version of it.
             (Origin::Look, DeployEvidence::Resembles) => {
-                let near = command_near(&stack.files);
-                // With `--prune`, a renamed service can take over the ports of the old one.
-                if near.is_some_and(|it| it.method.flags().prune == Some(true)) {
+                let deploy_of_copy = deploy_of_generated_copy(unfollowed, gaps, &stack.files);
+                // Rules need that command's `--prune`, with which a renamed service can take over the old one's ports.
+                if deploy_of_copy.is_some_and(|it| it.method.flags().prune == Some(true)) {
                     facts.method.flags.prune = Some(true);
                 }
-                match near {
+                match deploy_of_copy {
                     Some(command) => Some(UnknownDeployment::GeneratedCopy(command.path.clone())),
                     None => without_source
                         .that_might_deploy(&stack.files)
@@ -92,6 +72,34 @@ pub(crate) fn record(
             _ => facts.unknown.deployment.take(),
         };
     }
+}
+
+/// Whether nothing is known about what a deploy `command` deploys.
+fn lacks_source(command: &DeployCommand, gaps: &[DeployGap], given_up: &[FileGap]) -> bool {
+    // A command can be reached in several ways, and is given up only if none leads to a stack file.
+    let is_given_up =
+        given_up.iter().any(|it| it.path == command.path && it.line == Some(command.line));
+    // Nor may it read another file of the repository, such as a template from which its input is made.
+    let mut its_gaps =
+        gaps.iter().filter(|it| it.script == command.path && it.line == command.line);
+    is_given_up && its_gaps.all(|it| it.reads.is_empty())
+}
+
+/// Returns the `unfollowed` command that seems to name the first of a stack's `files`, but deploys something else.
+///
+/// That can be the `ready/shop.yml` that a program makes from `stacks/shop.yml`, or a `stack.yml` that is first
+/// generated again from `stack.yml.in`. `gaps` say which files each command reads.
+fn deploy_of_generated_copy<'a>(
+    unfollowed: &DeployGaps<'a>,
+    gaps: &[DeployGap],
+    files: &[String],
+) -> Option<&'a DeployCommand> {
+    let file = files.first()?;
+    let gap = gaps.iter().find(|it| it.reads.contains(file))?;
+    let mut commands = unfollowed
+        .that_might_deploy(files)
+        .filter(|it| it.path == gap.script && it.line == gap.line);
+    commands.find(|it| it.paths().any(|deployed| path::name(deployed) == path::name(file)))
 }
 
 /// Decides which of the deploy commands that could not be followed hide a whole stack. Their gaps in `given_up` get the
@@ -137,7 +145,9 @@ fn might_deploy(command: &DeployCommand, found: &DiscoveredStack) -> bool {
         return deployed == own;
     }
 
+    // An entry of the settings counts as `Deployed` too, but only a command gives a stack a route.
     let has_own_command = facts.evidence == DeployEvidence::Deployed && !facts.routes.is_empty();
+    // A file name with a variable, such as `$APP.yml`, can be any.
     let fits_path = |deployed: &str| {
         let file_name = path::name(deployed);
         !placeholder::is_known(file_name)

@@ -65,7 +65,7 @@ pub(crate) fn record(
         found.facts.unknown.files =
             files_elsewhere(world, scripts, &submodules, found, &mut downloads);
 
-        // The real deploy may have more files if the stack is guessed, or a script generates the deployed file.
+        // The real deploy may merge in more files if the stack is guessed, or a program generates the deployed file.
         let may_be_part = may_be_part(found);
         let DiscoveredStack { stack, facts, .. } = found;
         let unknown = &mut facts.unknown;
@@ -78,6 +78,7 @@ pub(crate) fn record(
         if may_be_part {
             // This roughly tests whether there is a candidate besides the stack's own files.
             if candidate_count > stack.files.len() {
+                // A comment such as `# docker stack deploy -c web.yml web` shows that a file needs no partner.
                 let mergeable = stack
                     .files
                     .iter()
@@ -162,7 +163,8 @@ fn files_elsewhere<'s>(
 }
 
 /// Adds the *marks* of a stack, such as `{{ tag }}` or `__TAG__`, that its deploy may replace although no command is
-/// seen to do so. Rules treat values with a mark as unknown. Also decides whether the stack is a template.
+/// seen to do so. Rules treat values with a mark as unknown. Also decides whether the stack is a template, which
+/// reports list as not fully checked.
 fn add_suspected_marks(
     world: &DiscoveryFiles,
     scripts: &[&ScriptFile],
@@ -178,17 +180,21 @@ fn add_suspected_marks(
         && !renders_in_loop(scripts, stack);
     let mut suspected =
         if knows_all_steps { Vec::new() } else { suspected_marks(world, scripts, stack) };
-    let is_guessed = stack.from == Origin::Look || unknown.deployment.is_some();
     // If a command deploys these very files, only the `{{ … }}` of a template engine counts.
+    let is_guessed = stack.from == Origin::Look || unknown.deployment.is_some();
     suspected.retain(|it| is_guessed || it.starts_with("{{"));
     suspected.retain(|it| !unknown.substitution_markers.contains(it));
 
+    // A mark that `sed` is seen to replace does not make a template, but a suspected one or a `{{ … }}` does.
     unknown.is_template =
         !suspected.is_empty() || unknown.substitution_markers.iter().any(|it| it.starts_with("{{"));
     unknown.substitution_markers.append(&mut suspected);
 }
 
-/// Records the aliases whose anchors are in another file. YAML has no such aliases, so a tool has to concatenate the files.
+/// Records the YAML aliases, such as `*defaults`, whose anchors are in another file. Docker refuses those, so a tool
+/// probably concatenates the files. The stack then counts as partial, and each such alias as an unknown value.
+///
+/// `anchors` caches the file that defines each anchor in the repository.
 fn record_foreign_aliases(
     world: &DiscoveryFiles,
     anchors: &OnceCell<FxHashMap<String, String>>,
@@ -320,6 +326,7 @@ fn suspected_marks(
 /// root, such as `@/`. In a stack that no command deploys, that can lead anywhere.
 fn files_in_other_directory(world: &DiscoveryFiles, stack: &StackDefinition) -> Vec<PathBuf> {
     let tree = world.tree;
+    // A file that Git ignores can exist on the machine that deploys.
     let may_exist = |file: &str| tree.has(file) || tree.texts.is_ignored(&tree.path(file));
     let directory = stack.files.first().map_or("", |it| path::folder(it));
     let referenced_paths =
@@ -333,6 +340,8 @@ fn files_in_other_directory(world: &DiscoveryFiles, stack: &StackDefinition) -> 
     for written in referenced_paths {
         let expected = path::join(directory, written);
         let is_relative = !written.starts_with('/') && !written.starts_with("~/");
+        // An absolute path is the same from every directory, and one with a variable is not known. A file that may be
+        // where Docker looks needs no other explanation.
         if !is_relative || written.contains('$') || may_exist(&expected) {
             continue;
         }

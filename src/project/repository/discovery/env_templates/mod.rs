@@ -85,14 +85,16 @@ fn loaded_files(DiscoveredStack { stack, facts, .. }: &DiscoveredStack) -> BTree
     of_scripts.chain(&stack.env_files).cloned().collect()
 }
 
-/// Returns the files that the `env_file` keys of a stack can name.
+/// Returns the files of the repository that the `env_file` keys of a stack's services can name.
 fn files_of_services(world: &DiscoveryFiles, found: &DiscoveredStack) -> BTreeSet<String> {
     let DiscoveredStack { stack, facts, .. } = found;
-    let own = stack.files.first().map_or("", |it| path::folder(it));
-    let directory = facts.method.working_dir.as_deref().unwrap_or(own);
+    // Docker resolves relative paths from the first stack file, but a deploy tool can use another directory.
+    let beside_stack = stack.files.first().map_or("", |it| path::folder(it));
+    let directory = facts.method.working_dir.as_deref().unwrap_or(beside_stack);
 
     let mut files = BTreeSet::new();
     for written in stack.files.iter().flat_map(|it| env_files_in(&world.stack_text(it))) {
+        // `${STAGE}.env` can be any file that matches `*.env`.
         let pattern = swarm_plan_core::stack::placeholder::replace(&written, "*");
         let pattern = path::join(directory, &pattern);
         if pattern.contains('*') {

@@ -37,13 +37,13 @@ pub(super) fn template(text: &str, steps: &[(&FillStep, Target)]) -> EnvTemplate
         add_statements(&lines, &mut template);
     }
     for step in with_target(Target::Resolved) {
-        for (name, marks) in replaced(&lines, &step.filler, Target::Resolved) {
+        for (name, marks) in placeholders_by_variable(&lines, &step.filler, Target::Resolved) {
             template.values.entry(name.to_owned()).or_default().marks.extend(marks);
         }
     }
     // An uncertain step is noted only on the values that no certain one fills in. They are still checked as written.
     for step in with_target(Target::Unresolved) {
-        for (name, marks) in replaced(&lines, &step.filler, Target::Unresolved) {
+        for (name, marks) in placeholders_by_variable(&lines, &step.filler, Target::Unresolved) {
             let unknown_fill_step = Some(step.as_unresolved());
             let value = TemplateValue { marks, conditions: Vec::new(), unknown_fill_step };
             template.values.entry(name.to_owned()).or_insert(value);
@@ -81,8 +81,15 @@ fn add_statements(lines: &[&str], template: &mut EnvTemplate) {
     }
 }
 
-/// Returns the variables in which `filler` replaces text, each with that text.
-fn replaced<'t>(lines: &[&'t str], filler: &Filler, target: Target) -> Vec<(&'t str, Vec<String>)> {
+/// Returns the variables among the `lines` of an env file in whose values a program (`filler`) replaces placeholders,
+/// each with those. For `sed s/__TAG__/1/` and `IMAGE=web:__TAG__`, that is `IMAGE` with `__TAG__`.
+///
+/// If the program may process another file instead, `target` is `Unresolved`, and only clear placeholders count.
+fn placeholders_by_variable<'t>(
+    lines: &[&'t str],
+    filler: &Filler,
+    target: Target,
+) -> Vec<(&'t str, Vec<String>)> {
     let commands = match filler {
         Filler::Editor(_, script) => substitutions("sed", script).unwrap_or_default(),
         Filler::Template | Filler::Envsubst(_) => Vec::new(),
@@ -93,6 +100,7 @@ fn replaced<'t>(lines: &[&'t str], filler: &Filler, target: Target) -> Vec<(&'t 
         let marks: Vec<&str> = match filler {
             Filler::Template => jinja_expressions(value, target),
             Filler::Envsubst(arguments) => variables(value, arguments),
+            // `sed` can also update real values, as with `s/^TAG=.*/TAG=2/`, and those are no placeholders.
             Filler::Editor(_, script) => commands
                 .iter()
                 .flat_map(|it| matches_in_value(it, line, value))

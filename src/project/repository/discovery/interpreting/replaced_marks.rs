@@ -31,6 +31,7 @@ pub(crate) fn replaced_by(words: &[String], text: &str) -> BTreeSet<String> {
 fn find_replaced(words: &[String], text: &str) -> BTreeSet<String> {
     let Some((program, arguments)) = words.split_first() else { return BTreeSet::new() };
     match ProgramAction::of(program) {
+        // Docker replaces the variables in values too, so only those that `envsubst` replaces in keys are marks.
         ProgramAction::Renders => return rendered_keys(arguments, text),
         // Programs such as `grep` and `base64` fill in nothing.
         ProgramAction::Selects | ProgramAction::Recodes => return BTreeSet::new(),
@@ -121,33 +122,46 @@ fn is_in_error_message(mark: &str, line: &str) -> bool {
     after_name.trim_start_matches(':').starts_with('?') && !after_name.contains('}')
 }
 
-/// Whether a string of `line` that is spelled like a mark has a meaning to Swarm or to a program in the stack.
+/// Whether a `mark`, which is text in `line` that is spelled like a placeholder, has a meaning to Swarm or to a program
+/// in the stack. A deploy is then not expected to replace it.
 pub(crate) fn is_meant_as_written(mark: &str, line: &str) -> bool {
     if let Some(inner) = mark.strip_prefix("{{").map(|it| it.trim_start_matches(['-', ' '])) {
-        let first = inner.split([' ', '}']).next().unwrap_or_default();
-        let is_value = [".Values.", ".Env."].iter().any(|it| inner.starts_with(it));
-        let has_go_operand = inner.starts_with(['.', '$']) || inner.contains(" .");
-        let starts_with_go_word = matches!(
-            first,
-            "end" | "else" | "upstreams" | "if" | "range" | "secret" | "config" | "env"
-        );
-        let is_go = has_go_operand || (starts_with_go_word && !inner.starts_with("env }"));
-        return (!is_value && is_go) || resembles_swarm(inner);
+        return is_runtime_template(inner);
     }
 
-    // A key of .NET, such as `APP__DATABASE__HOST`, has a mark inside a word.
+    // A key of .NET, such as `APP__DATABASE__HOST`, has a mark inside a word. In `${TAG:?use v<number>}`, it is a part
+    // of an error message.
     if is_inside_word(mark, line) || is_in_error_message(mark, line) {
         return true;
     }
 
+    // A regular expression names a group with `(?<name>…)` or `(?P<name>…)`.
     let is_regex_group =
         || line.split_once(mark).is_some_and(|(before, _)| before.ends_with(['?', 'P']));
     let is_html = || line.contains("</") || mark == "<br>";
+    // The format `%FT%T` of `date` starts with something like `%NAME%`.
     let is_date_format = mark.starts_with('%') && mark.len() == "%FT%".len();
     // These belong to Prometheus and Python.
     let is_reserved_name = matches!(mark, "__name__" | "__address__" | "__main__" | "__path__");
 
     is_regex_group() || is_html() || is_date_format || is_reserved_name
+}
+
+/// Whether the `expression` after a `{{` is a Go template that Swarm or a container evaluates, such as Caddy's
+/// `{{upstreams 80}}`. Other expressions, such as Jinja's `{{ tag }}`, are filled in before the deploy.
+fn is_runtime_template(expression: &str) -> bool {
+    let has_go_operand = expression.starts_with(['.', '$']) || expression.contains(" .");
+    let first = expression.split([' ', '}']).next().unwrap_or_default();
+    let starts_with_go_word = matches!(
+        first,
+        "end" | "else" | "upstreams" | "if" | "range" | "secret" | "config" | "env"
+    );
+    // `{{ env "HOME" }}` calls a function, but `{{ env }}` is an ordinary variable.
+    let is_go = has_go_operand || (starts_with_go_word && !expression.starts_with("env }"));
+    // Deploy tools use Go templates too, as swarm-cd does for `{{ .Values.tag }}`.
+    let is_for_deploy_tool = [".Values.", ".Env."].iter().any(|it| expression.starts_with(it));
+
+    (is_go && !is_for_deploy_tool) || resembles_swarm(expression)
 }
 
 /// Returns the text in a stack file that looks like a placeholder (a *mark*), such as `__TAG__`, `(( name ))` or the

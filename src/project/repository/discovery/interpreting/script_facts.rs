@@ -469,41 +469,12 @@ impl ScriptFacts {
         deploy: &DeployCommand,
         exceeded_limits: &ExceededLimits,
     ) -> Vec<&'f ProgramOutput> {
-        // Versions differ in the values that replace their variables, as in `envsubst`, which is called a *rendering*.
-        // A file that is not rendered, such as a plain copy, has one version. So does one without a `moment`, the point
-        // in a script at which it is written.
+        // Versions differ in the values that a program such as `envsubst` fills in, which is called a *rendering*. A
+        // plain copy has one version. So does a file for which it is not known when it is written (its `moment`).
         if last.moment.is_none() || last.from.renderings.is_empty() {
             return vec![&self.latest_write(last, deploy).from];
         }
-
-        let renders_same_file = |made: &&GeneratedFile| {
-            made.file.path == last.file.path
-                && made.moment.is_some()
-                && !made.from.renderings.is_empty()
-                && !made.from.sources.is_empty()
-        };
-        let mut writes: Vec<&GeneratedFile> = self.made.iter().filter(renders_same_file).collect();
-
-        // The position of a write is the number of deploys before it in the same script or CI job. It is `None` if the
-        // write does not lead to this deploy, as for another job or an excluded branch. Keep the writes with the
-        // highest position, since those before were for earlier deploys. If all have `None`, all stay.
-        let position_before_deploy = |it: &GeneratedFile| it.moment.as_ref()?.before(deploy);
-        let latest = writes.iter().filter_map(|it| position_before_deploy(it)).max();
-        writes.retain(|it| position_before_deploy(it) == latest);
-
-        // A write that loaded the same env files as the deploy, such as `prod.env`, is taken to be meant for it.
-        // Without one, the last write decides which source files count, and the versions are all renderings of those.
-        // That is the last remaining write if they precede the deploy, and otherwise `last`.
-        let has_same_env_files = |made: &&GeneratedFile| {
-            !deploy.env_files.is_empty()
-                && made.from.renderings.iter().all(|it| it.exported.env_files == deploy.env_files)
-        };
-        if writes.iter().any(has_same_env_files) {
-            writes.retain(has_same_env_files);
-        } else {
-            let last_write = latest.and(writes.last().copied()).unwrap_or(last);
-            writes.retain(|it| it.from.sources == last_write.from.sources);
-        }
+        let writes = self.rendering_writes(last, deploy);
 
         // Each version is resolved separately, so their number is limited. The last ones stay. All the
         // ways in which a script reaches the command share the limit.
@@ -515,6 +486,44 @@ impl ScriptFacts {
             exceeded_limits.record(Limit::FileVersions);
         }
         writes.into_iter().skip(excess).map(|it| &it.from).collect()
+    }
+
+    /// Returns the commands that render a file for `deploy`, as `envsubst < stack.yml > out.yml` does. A script can
+    /// reuse that path for several stacks, so not all its writes count. `last` is the last one in all scripts.
+    fn rendering_writes(
+        &self,
+        last: &GeneratedFile,
+        deploy: &DeployCommand,
+    ) -> Vec<&GeneratedFile> {
+        let renders_same_file = |made: &&GeneratedFile| {
+            made.file.path == last.file.path
+                && made.moment.is_some()
+                && !made.from.renderings.is_empty()
+                && !made.from.sources.is_empty()
+        };
+        let mut writes: Vec<&GeneratedFile> = self.made.iter().filter(renders_same_file).collect();
+
+        // The position of a write is the number of deploys before it in its script or CI job. Only the highest counts,
+        // since the other writes were for earlier deploys. A write in another job or in an excluded branch has `None`,
+        // and stays only if all have that.
+        let position_before_deploy = |it: &GeneratedFile| it.moment.as_ref()?.before(deploy);
+        let latest = writes.iter().filter_map(|it| position_before_deploy(it)).max();
+        writes.retain(|it| position_before_deploy(it) == latest);
+
+        // A write that loaded the same env files as the deploy, such as `prod.env`, is taken to be meant for it.
+        let has_same_env_files = |made: &&GeneratedFile| {
+            !deploy.env_files.is_empty()
+                && made.from.renderings.iter().all(|it| it.exported.env_files == deploy.env_files)
+        };
+        if writes.iter().any(has_same_env_files) {
+            writes.retain(has_same_env_files);
+            return writes;
+        }
+
+        // Otherwise, the last write before the deploy, or else `last`, decides which source files are meant.
+        let last_write = latest.and(writes.last().copied()).unwrap_or(last);
+        writes.retain(|it| it.from.sources == last_write.from.sources);
+        writes
     }
 
     /// Returns the write of a file that `deploy` sees. A script can reuse one path for several stacks, so that need not be
@@ -541,16 +550,16 @@ impl ScriptFacts {
         path: &str,
         from: ProgramOutput,
     ) {
-        // `docker stack deploy` ignores `.env`, so a script that writes one and never loads it is reported. A document
-        // is not.
+        // `docker stack deploy` ignores `.env`, so it is a mistake to write one and never load it. That is not reported
+        // for the commands in documentation.
         if path::name(path) == DOTENV && !self.is_example {
             self.dotenvs.write(state.source(path), &from, self.moment(state));
         }
 
         let index = self.made.len();
         self.made(place, state.source(path), from);
-        // The moment is kept only for content that comes from other files or from a program such as `envsubst`. There
-        // is no new record at all for a target such as `/dev/null`.
+        // A deploy traces a file back to its sources and variables, so only a write that has some needs the moment.
+        // `made` adds no record for a target such as `/dev/null`.
         let is_derived = self
             .made
             .get(index)
@@ -688,6 +697,7 @@ impl ScriptFacts {
         if !place.is_document {
             method.fresh_values = state.fresh_values();
             method.ci_secrets = state.ci_secrets();
+            // After `export TAG=$(git describe)`, the user need not provide `TAG`.
             let computed = self.computed_variables.iter().filter(|(run, _)| *run == self.run);
             let exported = computed.map(|(_, name)| name).filter(|it| state.given.contains(it));
             method.computed_variables =
@@ -714,6 +724,7 @@ impl ScriptFacts {
         let run =
             if place.is_document { format!("{}:{line}", place.path) } else { self.run.clone() };
         let is_described = place.is_document || self.is_example;
+        // The script has too many paths to follow, and the dropped ones may deploy other stacks on this line.
         if state.stands_for_dropped_paths && !is_described {
             let unread = FileGap::beyond(Limit::ScriptPaths, &place.path, Some(line));
             if !self.given_up.contains(&unread) {

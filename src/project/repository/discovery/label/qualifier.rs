@@ -11,23 +11,26 @@ use crate::repository::discovery::base::route::DeployRoute;
 use crate::repository::discovery::base::stack_definition::{Origin, StackDefinition};
 use crate::repository::discovery::label::run_words;
 
-/// Gives a different qualifier to each of the deploys with the indexes `namesakes`.
+/// Gives each of several deploys of one stack name a different qualifier for reports, such as the `staging` in
+/// `shop (staging)`. `namesakes` are their indexes in `stacks` and `facts`.
 pub(super) fn add_to(namesakes: &[usize], stacks: &[StackDefinition], facts: &mut [DeployFacts]) {
     let candidates: Vec<_> =
         namesakes.iter().map(|it| candidates(&stacks[*it], &facts[*it])).collect();
-    let mut users: FxHashMap<&str, usize> = FxHashMap::default();
+    // `prod` and `production` count as one text, since they would not tell two deploys apart.
+    let mut deploys_per_text: FxHashMap<&str, usize> = FxHashMap::default();
     for texts in &candidates {
         let distinct: BTreeSet<_> = texts.iter().map(|it| spelled_out(&it.text)).collect();
         for text in distinct {
-            *users.entry(text).or_default() += 1;
+            *deploys_per_text.entry(text).or_default() += 1;
         }
     }
 
     let mut repetitions: FxHashMap<String, usize> = FxHashMap::default();
     for (index, texts) in namesakes.iter().zip(&candidates) {
-        let unique = texts.iter().find(|it| users[spelled_out(&it.text)] == 1).cloned();
+        let unique = texts.iter().find(|it| deploys_per_text[spelled_out(&it.text)] == 1).cloned();
         facts[*index].qualifier = unique.or_else(|| {
-            // One command deploys the same files several times, with values that we don't know.
+            // No text is unique if one command deploys the same files several times, with values that we don't know.
+            // Such deploys get numbers, as in `run 2 of deploy.sh:12`.
             let stack = &stacks[*index];
             let place = match &stack.from {
                 Origin::Deployed { path, line } | Origin::Settings { path, line } => {
@@ -65,10 +68,11 @@ fn candidates(stack: &StackDefinition, facts: &DeployFacts) -> Vec<Qualifier> {
     }
     descriptions.extend((stack.files.len() > 1).then(|| stack.files.join(" + ")));
     descriptions.extend(stack.env_files.last().cloned());
-    // Every ending of `proxy.yml` is also one of `annex/proxy.yml`.
+    // Only `./proxy.yml` tells a file at the root from `annex/proxy.yml`, which can be called `proxy.yml` too.
     descriptions.extend(stack.files.last().map(|it| format!("./{it}")));
 
-    // Mark the texts that come only from the name of the script, and so identify a command, not an environment.
+    // A text that only the script's name supplies, such as the `release` of `release.sh`, identifies a command. It is
+    // marked so that it is not taken for the name of an environment.
     let [.., script_words, _] = &name_lists;
     let only_names_script = |text: &String| {
         script_words.contains(text)

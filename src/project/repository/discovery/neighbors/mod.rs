@@ -296,19 +296,19 @@ impl Ties {
         let tie = one.tie(other)?;
         // Variants of one stack, such as staging and production, usually run on different swarms. They are neighbors
         // only if one script deploys both to the same environment under different names.
-        let is_copy = self.are_variants(own, at, tie);
-        if is_copy && !self.traits[own].as_ref()?.is_copy_of(self.traits[at].as_ref()?) {
+        let are_variants = self.are_variants(own, at, tie);
+        if are_variants && !self.traits[own].as_ref()?.is_copy_of(self.traits[at].as_ref()?) {
             return None;
         }
 
-        // The tie keeps its strength only if both stacks have the best evidence of a deploy that the repository offers,
-        // and nothing puts them on different swarms. Otherwise it drops to `Named`, which means "probably".
-        let is_certain = !is_copy
+        // `Named` means "probably on one swarm". Anything stronger needs two distinct stacks that both have the best
+        // evidence of a deploy in this repository, and that are grouped into one swarm or have the same target.
+        let is_certain = !are_variants
             && one.evidence.min(other.evidence) == self.strongest
             && (self.swarm_of[own] == self.swarm_of[at] || one.has_target_of(other));
         Some(NeighborRelation {
             tie: if is_certain { tie } else { SameSwarmEvidence::Named },
-            is_copy,
+            is_copy: are_variants,
         })
     }
 
@@ -381,7 +381,9 @@ impl Ties {
             // With `discover = false`, settings that list one name twice describe parts of one stack, unless those have
             // a service in common, or are apart.
             None if one.is_declared && other.is_declared => !(replaces() || are_apart()),
+            // One script deploys both under one name, as two parts of a stack.
             None if one.adds_to(other) => true,
+            // They go to different places, as `shop` for staging and `shop` for production do.
             None if are_apart() || one.is_for_other_environment(other) => false,
             // What remains are deploys of one name. With the same files, they deploy the same stack. With other services,
             // each deploys a part of it, unless they need the same port.
@@ -449,6 +451,7 @@ fn swarms(
         }
     }
 
+    // `goes_first` only decides the groups. Within each, restore the order of the deploys.
     let positions: FxHashMap<usize, usize> = order.into_iter().zip(0..).collect();
     for swarm in &mut swarms {
         swarm.sort_by_key(|it| positions[it]);

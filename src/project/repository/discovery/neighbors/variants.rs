@@ -114,7 +114,8 @@ impl StackTraits {
     ///
     /// `home` has the stack's name, files and deploy script. `folder` is the directory that all compared stacks share,
     /// whose words would tell nothing. `numbers` replaces each text by a number, which is quicker to compare.
-    /// `later_images` take the place of the images of their services.
+    /// In the base of a comparison, `later_images` has the new side's image for each service, so that both sides make
+    /// the same guess.
     pub(super) fn of(
         home: &Home,
         stack: &NeighborStack,
@@ -173,30 +174,34 @@ impl StackTraits {
         }
     }
 
-    /// Returns whether the two are the same stack for different environments, or alternatives of
-    /// which only one is deployed.
+    /// Guesses whether the two are the same stack for different environments, or alternatives of which only one is
+    /// deployed. Conflicts between such variants are not real. `tie` is the evidence that they share a swarm.
     pub(super) fn is_variant_of(&self, other: &Self, tie: SameSwarmEvidence) -> bool {
-        // The paths differ only in words for an environment or a variant, as `traefik.yml` and `traefik-old.yml` do.
-        let differs_only_in_variant =
-            self.words != other.words && self.own_words == other.own_words;
-        // `blog` and `shop` can each be one `web` service with nginx. That is too little to overrule a common inventory
-        // (`Nodes`), unless the files are in one directory and nothing says that this one is deployed.
-        let can_be_copy = tie != SameSwarmEvidence::Nodes
-            || self.services.len().min(other.services.len()) > 1
-            || (self.folder == other.folder && self.is_guessed);
-
+        // A swarm has one stack of each name. A common file, or names such as `shop-prod` and `shop-staging`, suggest
+        // one stack for two environments.
         let has_same_name = self.name.is_some() && self.name == other.name;
         let shares_file = || self.files.iter().any(|it| other.files.contains(it));
         if has_same_name || shares_file() || self.environments.differs_from(other.environments) {
             return true;
         }
 
-        let one_contains_other = || self.is_part_of(other) || other.is_part_of(self);
+        // One has a copy of each service of the other, as a file does that is put together from several.
+        if self.is_part_of(other) || other.is_part_of(self) {
+            return true;
+        }
+        // The paths differ only in words for an environment or a variant, as `traefik.yml` and `traefik-old.yml` do.
+        if self.words != other.words && self.own_words == other.own_words {
+            return true;
+        }
+
+        // What remains is similar content, but `blog` and `shop` can each be one `web` service with nginx. That is too
+        // little to overrule a common inventory (`Nodes`), unless this one is only a guess in the other's directory.
+        let similarity_counts = tie != SameSwarmEvidence::Nodes
+            || self.services.len().min(other.services.len()) > 1
+            || (self.folder == other.folder && self.is_guessed);
         // Both are named after the same service, as `traefik.yml` and `traefik-host.yml` are.
         let shares_namesake = || self.namesakes.iter().any(|it| other.namesakes.contains(it));
-        let looks_like_copy =
-            || self.is_draft_of(other) || self.is_like(other) || shares_namesake();
-        one_contains_other() || differs_only_in_variant || (can_be_copy && looks_like_copy())
+        similarity_counts && (self.is_draft_of(other) || self.is_like(other) || shares_namesake())
     }
 
     /// Returns whether nothing deploys either stack and they have the same services, as a draft and its original do.

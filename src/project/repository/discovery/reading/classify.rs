@@ -54,7 +54,7 @@ pub(crate) type ListsDeploys = fn(&str, ScriptFormat, &str) -> bool;
 ///
 /// `needs_scripts` is false if the settings list all stacks. Files in other formats than YAML are then not read as
 /// scripts, and no script is kept. A *possible caller* is a script that has no relevant command itself, but may run one
-/// that has.
+/// that has. `lists_deploys` recognizes the configuration of a deploy tool, which counts as a script.
 pub(crate) fn read(
     tree: &Tree,
     needs_scripts: bool,
@@ -163,7 +163,8 @@ fn classify(
         return find_class();
     }
 
-    // No path has a NUL. The path decides `kind`, and all callers pass the same `lists_deploys`.
+    // In the cache's key, a NUL ends the path, which can't contain one. `kind` is left out because the path decides it,
+    // and `lists_deploys` because all callers pass the same function.
     CLASSES.of(&[path.as_bytes(), &[0, is_asked.into()], &content].concat(), find_class)
 }
 

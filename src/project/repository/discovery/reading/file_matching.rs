@@ -108,6 +108,9 @@ pub(crate) struct PathMatch {
 }
 
 impl<'t> DiscoveryFiles<'t> {
+    /// Makes the files of `tree` searchable by the paths that scripts use. The indexes are built on first use.
+    ///
+    /// `stack_files` has the summary of each stack file, and `scripts` the text of each script that others can call.
     pub(crate) fn new(
         tree: &'t Tree<'t>,
         stack_files: BTreeMap<String, StackFile>,

@@ -13,6 +13,7 @@ impl Tree<'_> {
     /// need not exist. This reads all scripts again, so ask only about a few files.
     pub fn is_named_by_deploy_code(&self, file: &str) -> bool {
         let name = path::name(file);
+        // A script that says `stack.yml` may mean another file of that name, so `can_mean` chooses among all of them.
         let mut namesakes: Vec<_> =
             self.files.iter().map(String::as_str).filter(|it| path::name(it) == name).collect();
         namesakes.push(file);
@@ -24,6 +25,7 @@ impl Tree<'_> {
                 !StackFile::read(content).is_some_and(|summary| summary.has_services)
             });
             code.is_some_and(|code| {
+                // Join continued lines, so that `may_lead_to_deploy` can drop a whole `docker compose … up` command.
                 let code = code.replace("\\\n", " ");
                 let words = code.lines().filter(|it| may_lead_to_deploy(it)).flat_map(words);
                 let mut paths = words.filter(|it| path::name(it) == name);

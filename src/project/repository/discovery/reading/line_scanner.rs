@@ -54,10 +54,12 @@ pub(crate) fn scan(text: &str) -> Option<StackFile> {
             // A line without a key must be an item of a list.
             let item = item?;
             summary.item(&path, item)?;
+            // The lines of a block scalar are text, even if they look like keys.
             skipped_key_column = item.starts_with(['|', '>']).then_some(column);
             continue;
         };
         let value = single_line_value(value)?;
+        // `- source: app` starts an item of a list, which has no text of its own, and also has a key.
         if item.is_some() {
             summary.item(&path, "")?;
         }
@@ -65,7 +67,7 @@ pub(crate) fn scan(text: &str) -> Option<StackFile> {
 
         // In `- key: value`, the key starts after the dash.
         let column = line.len() - content.len();
-        if !matters(&path, key) {
+        if !needs_contents(&path, key) {
             skipped_key_column = Some(column);
         }
         path.push(key);
@@ -87,7 +89,7 @@ fn lines(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Returns whether the contents of `key` at `path` are relevant to discovery.
-fn matters(path: &[&str], key: &str) -> bool {
+fn needs_contents(path: &[&str], key: &str) -> bool {
     match path {
         [] => matches!(key, "services" | "networks" | "secrets" | "configs"),
         ["services" | "networks" | "secrets" | "configs"] => true,
@@ -149,6 +151,7 @@ impl Scan {
         // such a value might have something that the summary needs.
         let is_flow = value.starts_with(['{', '[']);
         match path {
+            // `services` and each service in it must be a block, so any value on the same line is left to the parser.
             [] if key == "services" => return value.is_empty().then_some(()),
             [] => return (!is_flow || key == "version").then_some(()),
             ["services"] => {

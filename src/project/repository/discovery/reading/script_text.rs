@@ -77,7 +77,8 @@ pub(super) fn decode_script(path: &str, content: &[u8]) -> Option<String> {
         text = text.replace("\r\n", "\n").replace('\r', "\n");
     }
 
-    // It has the steps of one release, and says nothing about how the stack is deployed.
+    // A script that `swarm-plan diff --script` has written has the steps of one release. It says nothing about how the
+    // stack is usually deployed, so its commands are ignored.
     if text.starts_with(RELEASE_SCRIPT_START) {
         text.clear();
     }

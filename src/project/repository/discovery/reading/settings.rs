@@ -129,9 +129,9 @@ impl SettingsFile {
 
     /// Returns a mistake for each path in the `files` or `env_files` of a `[[stacks]]` entry that leads to no file.
     ///
-    /// A pattern such as `stacks/*.yml` is allowed only with a `*` in the entry's name, and then stands for one stack
-    /// per match. One that matches nothing stays among the files of a stack as it is. `is_in_stack` tests an absolute
-    /// path for that.
+    /// A pattern such as `stacks/*.yml` is allowed only with a `*` in the entry's name. Discovery replaces it by one
+    /// stack per match, and keeps it as the path of a stack file if nothing matches. So `is_in_stack`, which says
+    /// whether a stack has a file with this absolute path, reveals a pattern without matches.
     pub fn missing_files(
         &self,
         entry: &StackSetting,
@@ -152,8 +152,7 @@ impl SettingsFile {
             } else if is_in_stack(&self.path(&path.value)) {
                 ("no file matches", RELATIVE)
             } else {
-                // A pattern never exists as a file. This one is not among the files of a stack, so it is taken to have
-                // matched.
+                // The pattern has matched, and is absent only because no file has that literal name.
                 continue;
             };
             let message = format!("{message} `{}`", path.value);

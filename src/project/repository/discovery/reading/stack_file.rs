@@ -125,13 +125,17 @@ impl StackFile {
         SUMMARIES.of(text.as_bytes(), || Self::summarize(text))
     }
 
+    /// Summarizes a YAML `text` for discovery, or returns `None` if it cannot be part of a stack. This is
+    /// [`Self::read`] without its cache.
     fn summarize(text: &str) -> Option<Self> {
         let has_services = has_key(text, "services");
         let has_stack_key = has_services
             || ["networks", "volumes", "secrets", "configs"].iter().any(|it| has_key(text, it));
+        // An inventory of a swarm's nodes can list services and networks too.
         if !has_stack_key || is_inventory(text) {
             return None;
         }
+        // A template with a Jinja loop or the like cannot be parsed. Without `services`, it is some other file.
         if is_template(text) {
             let stack_file = Self { has_services, is_template: true, ..Self::default() };
             return has_services.then_some(stack_file);
@@ -183,7 +187,7 @@ impl StackFile {
         let is_unreadable = !document.errors.is_empty();
         // A label such as Caddy's `"{{upstreams 80}}"` is valid YAML, so it cannot be the cause of the error.
         needs_marks &= !is_unreadable || has_placeholder_outside_strings(text);
-        // Even that failed, so it is a template that must be rendered first. Without `services`, it is some other file.
+        // If the second parse failed too, the template must be rendered first. Without `services`, it is another file.
         if is_unreadable && needs_marks {
             let stack_file = Self { has_services, is_template: true, ..Self::default() };
             return has_services.then_some(stack_file);

@@ -29,7 +29,9 @@ pub struct DeployGap {
 type MadeByName<'f> = BTreeMap<&'f str, Vec<&'f GeneratedFile>>;
 
 impl DeployGap {
-    /// Returns one gap for each command and its files, however many runs reach it.
+    /// Describes the `deploys` that lead to no stack that can be checked, by the files that they depend on.
+    ///
+    /// Several scripts or CI jobs (*runs*) can reach one command with the same files. They share a gap.
     pub(crate) fn of_all(
         world: &DiscoveryFiles,
         facts: &ScriptFacts,

@@ -54,16 +54,13 @@ pub(crate) fn find(
         return found;
     }
 
-    // The command is taken to run in this checkout if it is not documentation, does not run on another host, and one of
-    // two signs holds. Either we know its working directory, as for a Makefile or a script that uses `dirname`, and the
-    // path has no variable. Or Git ignores the path, which shows that the file is expected here.
-    let is_local = !deploy.is_document && deploy.run_state.host.is_none();
     let script = world.tree.text(&deploy.path).unwrap_or_default();
-    let has_known_directory = has_own_directory(&deploy.path, &script)
-        && placeholder::is_known(wanted)
-        && source.folders.iter().all(|it| world.has_folder(it));
-    let is_certainly_local = is_local
-        && (has_known_directory || world.tree.texts.is_ignored(&world.tree.path(&literal_path)));
+    // A script that runs on no other host means a file in this checkout if we know where the path starts. It also does
+    // if Git ignores the path, which shows that the file is expected here.
+    let is_certainly_local = !deploy.is_document
+        && deploy.run_state.host.is_none()
+        && (starts_in_known_directory(world, deploy, &script, source, wanted)
+            || world.tree.texts.is_ignored(&world.tree.path(&literal_path)));
     // Otherwise, a path into a directory that the repository lacks may be on a server, and can mean any of the matches.
     if !is_certainly_local && !world.has_folder(path::folder(&literal_path)) {
         return found;
@@ -87,6 +84,20 @@ pub(crate) fn find(
             || transfers.include(&file.path)
     });
     found
+}
+
+/// Whether the path `wanted` in a `deploy` command has no variable, and starts in a known directory of the repository,
+/// as in a Makefile or a `script` that uses `dirname`.
+fn starts_in_known_directory(
+    world: &DiscoveryFiles,
+    deploy: &DeployCommand,
+    script: &str,
+    source: &ScriptPath,
+    wanted: &str,
+) -> bool {
+    has_own_directory(&deploy.path, script)
+        && placeholder::is_known(wanted)
+        && source.folders.iter().all(|it| world.has_folder(it))
 }
 
 /// The parts of a script that can bring a file to another place.

@@ -24,7 +24,8 @@ const FAILURES: [&str; 7] = ["abort", "die", "error", "exit", "fail", "raise", "
 /// The most lines that are searched for the consequence of a test.
 const MAX_LINES: usize = 6;
 
-/// Whether the script of a `deploy` tests whether an absent `file` exists, and goes on without it.
+/// Whether the script of a `deploy` tests whether an absent `file` exists, and goes on without it. For example, a
+/// Makefile may add a developer's override only if `$(wildcard local.yml)` finds it.
 pub(crate) fn is_optional(
     world: &DiscoveryFiles,
     facts: &ScriptFacts,
@@ -40,6 +41,7 @@ pub(crate) fn is_optional(
 
     let text = read_script(world.tree, &deploy.path).unwrap_or_default();
     let lines: Vec<_> = text.lines().filter(|it| !it.trim_start().starts_with('#')).collect();
+    // After `LOCAL ?= local.yml`, a test can name the file as `$(LOCAL)`.
     let variables: Vec<_> = lines.iter().filter_map(|it| variable_for(it, name)).collect();
     let is_file = |operand: &str| {
         path::name(operand) == name || variables.contains(&operand.trim_start_matches('$'))
@@ -51,6 +53,7 @@ pub(crate) fn is_optional(
         operands.flat_map(words).any(is_file)
     };
 
+    // A test such as `test -f local.yml || exit 1` makes the file required instead.
     let mut tests = (0..lines.len()).filter(|it| is_test(lines[*it])).peekable();
     tests.peek().is_some() && !tests.any(|it| gives_up(&lines[it..]))
 }

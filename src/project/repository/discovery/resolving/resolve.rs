@@ -12,7 +12,7 @@ use swarm_plan_core::stack::unknown::{PartialStack, UnknownDeployment};
 use swarm_plan_core::yaml;
 use swarm_plan_lint::deploy_tools::joined_files::JoinedFiles;
 use swarm_plan_lint::deploy_tools::loaded_env_files::{EnvFileSyntax, LoadedFile};
-use swarm_plan_lint::deploy_tools::{ReleaseMode, Tool, env_file, shell_file};
+use swarm_plan_lint::deploy_tools::{DeployMethod, ReleaseMode, Tool, env_file, shell_file};
 
 use crate::repository::discovery::base::deploy_facts::{
     CommandExports, DeployEvidence, DeployFacts,
@@ -181,7 +181,7 @@ impl Resolver<'_, '_> {
     ) -> Vec<Reading> {
         let all = readings.into_iter().flat_map(|reading| match wanted {
             StackFileArgument::File(source) => self.extend_with_path(reading, source, depth),
-            StackFileArgument::Printed(output) => self.printed(reading, output, depth),
+            StackFileArgument::Printed(output) => self.extend_with_output(reading, output, depth),
             StackFileArgument::Exact(path) => {
                 let files = reading.files.iter().chain([path]).cloned().collect();
                 vec![Reading { files, ..reading }]
@@ -410,32 +410,34 @@ impl Resolver<'_, '_> {
         mentioned.all(|it| it == first).then(|| first.to_owned())
     }
 
-    /// Returns whether a file only has the name of the one that a command deploys: it is retired, or is in a
-    /// sibling of the directory that the command names, and the script does not copy it there.
+    /// Whether a `file` that matches the end of the deployed path `wanted` belongs to another stack. For example,
+    /// `-c /srv/stacks/wiki/stack.yml` means neither `stacks/blog/stack.yml` nor the retired `old/stack.yml`.
     fn is_of_other_stack(&self, source: &ScriptPath, wanted: &str, file: &str) -> bool {
         let full = likely_path(source, wanted);
         let named = path::folder(&full);
         let actual = path::folder(file);
+        // Only a fixed path into a directory that the repository lacks, as on a server, leaves room for this doubt.
         let is_literal = source.folders.iter().any(|it| path::join(it, wanted) == file);
         let is_pattern = !placeholder::is_known(&full) || has_glob(&full);
         if is_literal || is_pattern || self.world.has_folder(named) {
             return false;
         }
 
+        // In the example, `parent` is `stacks`, and `blog` is a sibling of `wiki`.
         let parent = path::name(path::folder(actual));
         let is_sibling = !parent.is_empty()
             && path::name(named) != path::name(actual)
             && path::folder(named).split('/').any(|it| it == parent);
+        let is_retired_copy = is_retired(file) && !is_retired(&full);
+
+        // The file is meant after all if the script is in its directory, or copies that directory.
+        let contains_script = self.deploy.path.starts_with(actual);
         let is_copied = || {
             let script = self.world.tree.text(&self.deploy.path).unwrap_or_default();
             let name = path::name(actual);
             locate::copied_in_lines_with(&script, name).any(|it| it.contains(name))
         };
-
-        let is_retired_copy = is_retired(file) && !is_retired(&full);
-        let is_suspect = is_sibling || is_retired_copy;
-        let contains_script = self.deploy.path.starts_with(actual);
-        is_suspect && !contains_script && !is_copied()
+        (is_sibling || is_retired_copy) && !contains_script && !is_copied()
     }
 
     /// Returns whether Docker receives the committed contents of a file rather than a version that
@@ -592,7 +594,10 @@ impl Resolver<'_, '_> {
             versions.truncate(1);
             self.exceeded_limits.record(Limit::FileVersions);
         }
-        versions.into_iter().flat_map(|it| self.printed(reading.clone(), it, depth)).collect()
+        versions
+            .into_iter()
+            .flat_map(|it| self.extend_with_output(reading.clone(), it, depth))
+            .collect()
     }
 
     /// Like [`Self::generated`], but `None` unless the sources add a file or name a missing one. Otherwise they explain
@@ -637,14 +642,26 @@ impl Resolver<'_, '_> {
         exported
     }
 
-    /// Extends `reading` with the stack files that a program's output is generated from.
-    fn printed(&self, reading: Reading, output: &ProgramOutput, depth: usize) -> Vec<Reading> {
-        let first = reading.files.len();
+    /// Extends `reading`, a combination of files that the deploy command can mean, with the stack files from which a
+    /// program makes its `output`, as in `envsubst < stack.yml | docker stack deploy -c - shop`.
+    ///
+    /// A source that matches several files gives several readings. `depth` counts the generated files that were
+    /// followed to their sources.
+    fn extend_with_output(
+        &self,
+        reading: Reading,
+        output: &ProgramOutput,
+        depth: usize,
+    ) -> Vec<Reading> {
+        let first_added = reading.files.len();
         let mut readings = vec![reading];
         for (index, source) in output.sources.iter().enumerate() {
             let next = readings.into_iter().flat_map(|it| {
+                // The source is one part of a concatenated text, as with `cat anchors.yml stack.yml`.
                 if output.joins(index) {
-                    let continues = output.continuations.contains(&index) && it.files.len() > first;
+                    // It can continue an earlier part only if one was found.
+                    let continues =
+                        output.continuations.contains(&index) && it.files.len() > first_added;
                     self.joined_part(it, output, source, continues, depth)
                 } else {
                     self.program_input(it, output, source, depth)
@@ -653,6 +670,7 @@ impl Resolver<'_, '_> {
             readings = self.exceeded_limits.take(Limit::FileCombinations, next).collect();
         }
 
+        // Each reading remembers what the programs do to its files on their way to Docker.
         for reading in &mut readings {
             reading.env_files.extend(output.env_files.iter().cloned());
             reading.others |= output.others;
@@ -661,8 +679,9 @@ impl Resolver<'_, '_> {
             reading.adds_line_breaks |= output.added_text == AddedText::LineBreaks;
             reading.has_edited_part |= output.added_text == AddedText::Edits;
             reading.may_hide_join |= output.may_hide_join();
+            // A program such as `envsubst` replaces variables only in the files of this output.
             for rendering in &output.renderings {
-                let added = first..reading.files.len();
+                let added = first_added..reading.files.len();
                 reading.renderings.extend(added.map(|index| (index, Rc::clone(rendering))));
             }
         }
@@ -754,9 +773,11 @@ impl Resolver<'_, '_> {
             && locate::exact(self.world, source, wanted).is_none()
     }
 
-    /// Returns whether an input of a program is a stack file that the search skipped or could not read.
+    /// Whether the path `wanted`, which a program reads to print the deployed `output`, is a stack file although
+    /// discovery did not list it as one, because of its name or because it is broken.
     fn is_unlisted_stack(&self, output: &ProgramOutput, source: &ScriptPath, wanted: &str) -> bool {
-        // A committed `stack.yml` is checked itself, because it has the values that `stack.yml.in` lacks.
+        // `stack.yml.in` counts only if `stack.yml` is not committed. Otherwise, that file is checked instead, because
+        // it has the values that the template lacks.
         if let Some(generated) = wanted.strip_suffix(".in") {
             let template = locate::template_for_absent(self.world, source, generated);
             return template.is_some_and(|it| self.has_services(&it));
@@ -935,59 +956,80 @@ impl Resolver<'_, '_> {
         DiscoveredStack { stack, facts, processing: reading.processing, commands }
     }
 
-    /// Returns how the files of a reading reach Docker, without their variables.
+    /// Returns how the files of `reading`, which is one combination that the deploy command can mean, reach Docker, and
+    /// what is unknown about that. The caller adds the variables.
     fn deploy_facts(
         &self,
         reading: &Reading,
         evidence: DeployEvidence,
         steps: &UnknownSteps,
     ) -> DeployFacts {
-        let deploy = self.deploy;
         let mut facts = DeployFacts { evidence, ..DeployFacts::default() };
         facts.unknown.partial = self.partial(reading);
+        // A script can merge an override such as `local.yml` only if it exists.
         let is_optional =
-            |it: &String| optional_files::is_optional(self.world, self.facts, deploy, it);
+            |it: &String| optional_files::is_optional(self.world, self.facts, self.deploy, it);
         facts.lacks_only_optional_files =
             !reading.absent.is_empty() && reading.absent.iter().all(is_optional);
+        // `envsubst` replaces the variables before Docker does. So may the unseen step that renders a template, for
+        // which `reading.deployment` is set.
         facts.unknown.is_substituted =
             !reading.renderings.is_empty() || reading.deployment.is_some();
         facts.unknown.deployment.clone_from(&reading.deployment);
 
-        // The filters after Compose have a model of their own.
+        facts.unknown.steps = self.unknown_programs(reading, steps);
+        facts.saved_as.clone_from(&reading.processing.saved_as);
+        facts.routes.push(self.route(reading));
+        facts.method = self.deploy_method(reading, &facts.unknown.steps);
+        facts
+    }
+
+    /// Returns the names of the programs that may change the files of `reading` in an unknown way before Docker gets
+    /// them. Errors in such files are uncertain.
+    fn unknown_programs(&self, reading: &Reading, steps: &UnknownSteps) -> Vec<String> {
+        // The filters after `docker compose config` are left out, because `OutputProcessing::apply` models them.
         let none = OutputProcessing::default();
         let processing =
             if reading.processing.compose.is_some() { &none } else { &reading.processing };
-        facts.unknown.steps = steps.before(deploy, &reading.files, processing);
-        // The missing part can have anchors, or any other lines that the rest needs.
+        let mut programs = steps.before(self.deploy, &reading.files, processing);
+
+        // A part of a concatenated text that was not found can have anchors, or any other lines that the rest needs.
+        // An alias without its anchor suggests such a part.
         let may_lack_part =
             reading.lacks_joined_part || (reading.may_hide_join && self.lacks_anchor(reading));
-        if may_lack_part && facts.unknown.steps.is_empty() {
-            facts.unknown.steps.push("cat".to_owned());
+        if may_lack_part && programs.is_empty() {
+            programs.push("cat".to_owned());
         }
-        facts.saved_as.clone_from(&reading.processing.saved_as);
-        facts.routes.push(self.route(reading));
+        programs
+    }
 
-        facts.method = reading.processing.apply(&deploy.method, &self.facts.edits);
-        facts.method.joined_files = self.joined_files(reading, &facts.unknown.steps);
-        // An earlier program can make the paths absolute.
-        facts.method.reads_descriptor &=
-            !reading.processing.resolves_paths() && !self.may_be_edited(reading);
-        let own_directory = reading.files.first().map_or("", |it| path::folder(it));
-        // Shared anchors are often in another directory, which says nothing about the paths in the stack.
-        if facts.method.working_dir.is_none() && !reading.continuations.is_empty() {
+    /// Returns the tool and the flags of the deploy command, adjusted for the programs through which the files of
+    /// `reading` pass. `steps` are the programs of unknown effect that may change those files.
+    fn deploy_method(&self, reading: &Reading, steps: &[String]) -> DeployMethod {
+        let mut method = reading.processing.apply(&self.deploy.method, &self.facts.edits);
+        method.joined_files = self.joined_files(reading, steps);
+
+        // With `-c <(…)`, relative paths start in `/dev/fd`. That does no harm if `docker compose config` or the like
+        // has made them absolute, or an edit may have.
+        let has_absolute_paths = reading.processing.resolves_paths();
+        method.reads_descriptor &= !has_absolute_paths && !self.may_be_edited(reading);
+
+        // In `cat shared/anchors.yml web/stack.yml`, paths are taken to start at the file with the services.
+        if method.working_dir.is_none() && !reading.continuations.is_empty() {
             let has_services = |file: &&String| {
                 self.world.stack_files.get(*file).is_some_and(|it| it.has_services)
             };
             let main_file = reading.files.iter().find(has_services);
-            facts.method.working_dir = main_file.map(|it| path::folder(it).to_owned());
+            method.working_dir = main_file.map(|it| path::folder(it).to_owned());
         }
-        facts
-            .method
-            .working_dir
-            .take_if(|it| it == own_directory || reading.processing.resolves_paths());
-        let swarm = deploy.method.swarm.as_ref();
-        facts.method.swarm = swarm.map(|it| bind_selection(it, &reading.values).into());
-        facts
+        // The directory of the first file is the default, and absolute paths need none.
+        let default_directory = reading.files.first().map_or("", |it| path::folder(it));
+        method.working_dir.take_if(|it| it == default_directory || has_absolute_paths);
+
+        // In `--context $STAGE … -c $STAGE.yml`, the matching file also decides the context.
+        let swarm = self.deploy.method.swarm.as_ref();
+        method.swarm = swarm.map(|it| bind_selection(it, &reading.values).into());
+        method
     }
 
     /// Returns the groups of files in `reading` that reach Docker as one text, as with
@@ -1040,9 +1082,12 @@ impl Resolver<'_, '_> {
         })
     }
 
-    /// Returns the way to the command, with the values that select the files of a reading.
+    /// Returns where the command deploys the files of `reading`, in which script or job, and under which conditions.
+    /// Comparing the routes of two stacks shows whether they share a swarm, and which is deployed first.
     fn route(&self, reading: &Reading) -> DeployRoute {
         let mut trail = self.deploy.run_state.clone();
+        // If `-c $STAGE.yml` has matched `prod.yml`, then `STAGE=prod` counts as a branch that the script has taken. It
+        // also applies to a host or a CI environment such as `$STAGE.example.org`.
         for (name, value) in &reading.values {
             trail.take(format_args!("${name}"), value);
         }
@@ -1050,7 +1095,8 @@ impl Resolver<'_, '_> {
             *text = placeholder::bind(text, &reading.values);
         }
 
-        // Behind `ssh`, the client has the variables of the server. A program in front of it can have its own.
+        // `hosted_step` is the step of a GitHub job whose variables Docker puts into the files. There is none if the
+        // client runs behind `ssh`, with the server's variables, or if a program in front of it can have its own.
         let has_own_client = self.deploy.has_remote_client || self.deploy.method.swarm.is_some();
         let is_direct = reading.renderings.is_empty()
             && reading.processing.filters.is_empty()

@@ -45,12 +45,15 @@ pub(super) fn removal(
     Some((state.resolve(&replace_template_expressions(&name), budget), waits))
 }
 
-/// Returns the type and the name of the object that a module such as `docker_secret` creates in a swarm.
+/// Returns the type and the name of the object that an Ansible module such as `docker_secret` creates in a swarm, so
+/// that a later deploy can rely on it.
 pub(super) fn created_object(module: &str, arguments: &Map) -> Option<(Object, String)> {
     let argument = |key: &str| arguments.get(key).and_then(scalar);
+    // `community.docker.docker_secret` is the same as `docker_secret`.
     let object = match module.rsplit('.').next()? {
         "docker_secret" => Object::Secret,
         "docker_config" => Object::Config,
+        // Only an overlay network spans the swarm.
         "docker_network" if argument("driver")? == "overlay" => Object::Network,
         _ => return None,
     };

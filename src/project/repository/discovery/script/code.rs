@@ -12,7 +12,8 @@ use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_shell
 /// The maximum length of a line in bytes. Longer lines are machine-generated.
 const MAX_LINE_LENGTH: usize = 4000;
 
-/// Interprets each shell command that a program contains, with the constants of the program as variables.
+/// Finds the deploys in a program such as `deploy.py`. It interprets each shell command that the program contains, with
+/// the constants of the program as variables.
 pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let lines: Vec<&str> = script.text.lines().collect();
     let state = constants(&script.path, &lines);
@@ -31,10 +32,12 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
                 text: code,
                 lines: numbers.collect(),
             };
-            // Nothing shows whether one execution reaches two commands.
+            // Nothing shows whether one execution of the program reaches two commands, so each is a run of its own.
             facts.begin_run(format!("{}:{}", script.path, index + 1));
             let earlier_count = facts.fileless_deploys.len();
             ShellInterpreter::new(world, &place, facts).script(state.clone(), &place.text);
+            // A message such as "docker stack deploy failed" looks like a deploy without files. That is only reported
+            // if the line runs the string as a command.
             if !starts_program(lines[index]) {
                 facts.fileless_deploys.truncate(earlier_count);
             }

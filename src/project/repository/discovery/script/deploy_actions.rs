@@ -96,11 +96,13 @@ impl DeployAction {
         entries(inputs).iter().any(|it| !is_known(&it.key.text))
     }
 
-    /// Returns the action that a step `uses`, which must be in lower case.
+    /// Returns the defaults of the deploy action that a GitHub step `uses`, or `None` if it is not a known one. `uses`
+    /// must be in lower case, such as `cssnr/stack-deploy-action@v1.5.0`.
     pub(super) fn of(uses: &str) -> Option<Self> {
         let (repository, reference) = uses.split_once('@').unwrap_or((uses, ""));
         let version = parse_tag_version(reference);
         match repository {
+            // Version 1 does not pass `--detach=false`.
             "serversideup/github-action-docker-swarm-deploy" => {
                 Some(Self { waits_for_tasks: version.first() != Some(&1), ..SERVERSIDEUP })
             }

@@ -35,7 +35,8 @@ struct Deployment {
     directory: String,
 }
 
-/// Returns the deployments of all YAML documents of a file, each with the first line of its document.
+/// Returns the stacks that the `text` of a `.doco-cd.yml` deploys. The file can have several YAML documents, separated
+/// by `---`, and each stack comes with the first line of its document.
 fn deployments_with_lines(
     world: &DiscoveryFiles,
     text: &str,
@@ -50,6 +51,7 @@ fn deployments_with_lines(
 
         let root = yaml::parse(SourceId::default(), content).root;
         found.extend(deployments(world, &root, budget).into_iter().map(|it| (first_line, it)));
+        // The separator has taken one more line break.
         line += part.matches('\n').count() + 1;
     }
     found
