@@ -85,6 +85,7 @@ fn code_blocks(text: &str) -> Vec<Block> {
             Some(trimmed.trim_start_matches("$ ").trim_start_matches("> "))
         } else {
             continues_block = false;
+            // The text before the first backtick is prose.
             line.split('`').skip(1).find(|it| mentions_deploy(it))
         };
         let Some(code) = code else { continue };
@@ -94,6 +95,7 @@ fn code_blocks(text: &str) -> Vec<Block> {
             Some((_, block)) if continues_block => block.push(entry),
             _ => blocks.push((dialect, vec![entry])),
         }
+        // Inline code is a block of its own.
         continues_block = is_in_block;
     }
     blocks

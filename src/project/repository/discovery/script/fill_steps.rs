@@ -160,12 +160,15 @@ impl Search<'_> {
             let earlier = self.steps.len();
             self.command(command);
             if let ShellCommand::Simple(simple) = command {
-                // A step between the last deploy and the end of the script cannot change what Docker gets. The test for
-                // new steps only saves searching the rest of the text.
-                let is_too_late = has_deployed
-                    && self.steps.len() > earlier
-                    && !text.get(simple.at..).is_some_and(mentions_deploy);
-                self.steps[earlier..].iter_mut().for_each(|it| it.follows_deploy = is_too_late);
+                let new_steps = &mut self.steps[earlier..];
+                if !new_steps.is_empty() {
+                    // A step after the script's last deploy comes too late to change what Docker gets.
+                    let is_too_late =
+                        has_deployed && !text.get(simple.at..).is_some_and(mentions_deploy);
+                    for step in new_steps {
+                        step.follows_deploy = is_too_late;
+                    }
+                }
                 has_deployed |= mentions_deploy(&simple.words.join(" "));
             }
         }
@@ -298,7 +301,8 @@ impl Search<'_> {
         }
     }
 
-    /// Returns the paths that an unexpanded word can stand for.
+    /// Returns the paths that an unexpanded shell word can stand for. Inside `for app in web db`, `"$app.env"` gives
+    /// `web.env` and `db.env`. An unknown variable becomes a placeholder.
     fn paths(&self, word: &str) -> Vec<String> {
         let mut paths = vec![String::new()];
         for piece in pieces_of(&replace_template_expressions(word)) {
@@ -308,6 +312,7 @@ impl Search<'_> {
             } else {
                 vec![piece.text.to_owned()]
             };
+            // Each variable multiplies the paths, so their number and their length are limited.
             let longer =
                 paths.iter().flat_map(|start| values.iter().map(move |it| format!("{start}{it}")));
             paths = longer.take(MAX_VALUES).filter(|it| it.len() <= MAX_PATH).collect();

@@ -77,10 +77,11 @@ pub(super) fn mark_last_deploys(
     let mut end = JobEnd { tree, places: &places, deploys: 0 };
     end.read_script(&scripts.join("\n"), MAX_DEPTH);
 
-    // Those that were counted are the last ones in `places`.
+    // The counted commands are the last ones in `places`. They are *unwatched*: nothing looks at their result.
     let first_unwatched = places.len().saturating_sub(end.deploys);
     for deploy in deploys {
-        if places.get_index_of(&(deploy.path.clone(), deploy.line)) >= Some(first_unwatched) {
+        let index = places.get_index_of(&(deploy.path.clone(), deploy.line));
+        if index.is_some_and(|it| it >= first_unwatched) {
             deploy.method.unwatched_in = Some(pipeline.to_owned());
         }
     }

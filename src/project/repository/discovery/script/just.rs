@@ -323,16 +323,20 @@ impl<'s> Scope<'s> {
         if self.budget.allocate(value.len()) { value } else { placeholder::unknown() }
     }
 
-    /// Evaluates a function. One without a name is an expression in parentheses.
+    /// Evaluates a call of a function in a justfile, such as `env("TAG", "latest")`. `arguments` is the text between
+    /// its parentheses. An unsupported function gives a placeholder for an unknown value.
     fn call(&self, function: &str, arguments: &str, depth: usize) -> String {
+        // No supported function takes more than two arguments. The split yields at least one, which can be empty.
         let arguments = split_unquoted(arguments, ",").into_iter().take(2);
         let arguments: Vec<String> = arguments.map(|it| self.evaluate(it, depth + 1)).collect();
 
         match function {
+            // Without a name, this is an expression in parentheses.
             "" => arguments.concat(),
             "justfile_directory" | "justfile_dir" | "source_directory" => {
                 path::rooted(self.directory)
             }
+            // The arguments are the name of an environment variable, and its default.
             "env" | "env_var" | "env_var_or_default" => {
                 placeholder::variable(&arguments[0], arguments.get(1).map(String::as_str))
             }

@@ -127,7 +127,7 @@ impl Config {
         for (name, value) in self.environment.lines().filter_map(variable) {
             // `[[NAME]]` is a variable or a secret that only Komodo knows, and `$NAME` is not expanded here.
             let is_unknown = value.contains("[[") || value.contains('$');
-            // Exporting an empty value marks it as unknown.
+            // `export` treats an empty value as unknown.
             state.export(name, if is_unknown { "" } else { value });
 
             // In the file, an unknown value gets the stand-in `[[NAME]]`, and an empty one is left out.
@@ -193,7 +193,9 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
         let place = ScriptSource::line_of(&script.path, lines.line_of(name.span().start) + 1);
         let name =
             if config.project_name.is_empty() { name.into_inner() } else { config.project_name };
-        facts.deploy(&place, 0, &state, Some(name), files, method);
+        // The place is one line without a script, so the deploy is at its start.
+        let byte_offset = 0;
+        facts.deploy(&place, byte_offset, &state, Some(name), files, method);
     }
 }
 

@@ -127,8 +127,12 @@ fn combinations(matrix: &Node, exceeded_limits: &ExceededLimits) -> Vec<MatrixRo
     rows
 }
 
-/// Applies `include`. An entry extends the rows whose original values it keeps, or else is a row of its own.
+/// Applies the `include` of a GitHub matrix to its `rows`.
+///
+/// GitHub adds the values of an entry to each row in which they overwrite no value of an axis. For example,
+/// `{stack: web, host: a}` adds `host` to the rows for `web`. An entry that fits no row becomes a new one.
 fn include(matrix: &Node, rows: &mut Vec<MatrixRow>, exceeded_limits: &ExceededLimits) {
+    // An entry may overwrite what an earlier one has added, so it is compared with the original rows.
     let originals = rows.clone();
     for node in items(matrix, "include", exceeded_limits) {
         let values = flatten("matrix", node);
@@ -141,6 +145,7 @@ fn include(matrix: &Node, rows: &mut Vec<MatrixRow>, exceeded_limits: &ExceededL
         }
 
         if !is_used {
+            // `branches` tells a row from the others. Without an axis, the first key of the entry is used for that.
             let key = entries(Some(node)).first().map_or("", |it| it.key.text.as_str());
             rows.push(MatrixRow { values, branches: vec![(format!("matrix.{key}"), title(node))] });
         }

@@ -161,7 +161,14 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
         }
     }
 
-    // A pipeline is never taken for auxiliary, so only its commands show that it deploys.
+    handle_exceeded_limits(world, script, facts);
+}
+
+/// Completes the `facts` of a script that was not followed to its end, and records in `facts.given_up` the limits that
+/// may have hidden a deploy. Does nothing if the script has exceeded no limit.
+fn handle_exceeded_limits(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
+    // An *auxiliary* script names no deploy, and no script that leads to one. A pipeline is never taken for auxiliary,
+    // so only its commands show that it deploys.
     let may_call_deploy = !facts.is_auxiliary && script.kind != ScriptFormat::Yaml;
 
     // The part that was not followed may log in or export variables, so neither is known for certain.
@@ -173,13 +180,16 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
         find_plain_deploys(world, script, facts);
     }
 
-    let may_deploy =
-        || may_call_deploy || !facts.deploys.is_empty() || mentions_deploy(&script.text);
-    let mut exceeded_limits = facts.budget.exceeded_limits.all();
-    exceeded_limits.retain(|_| script.kind != ScriptFormat::Document && may_deploy());
-    facts
-        .given_up
-        .extend(exceeded_limits.into_iter().map(|it| FileGap::beyond(it, &script.path, None)));
+    let exceeded_limits = facts.budget.exceeded_limits.all();
+    // A document only describes deploys, so it is not reported as unread.
+    if exceeded_limits.is_empty() || script.kind == ScriptFormat::Document {
+        return;
+    }
+    let may_deploy = may_call_deploy || !facts.deploys.is_empty() || mentions_deploy(&script.text);
+    if may_deploy {
+        let gaps = exceeded_limits.into_iter().map(|it| FileGap::beyond(it, &script.path, None));
+        facts.given_up.extend(gaps);
+    }
 }
 
 /// Adds the deploys of a script that exceeded its budget, by interpreting single lines in isolation.

@@ -36,21 +36,22 @@ pub(super) fn with_inputs(
     start: &ShellState,
     budget: &ScriptBudget,
 ) -> Vec<ShellState> {
-    let call = root.get("on").and_then(|it| it.get("workflow_call"));
+    let workflow_call = root.get("on").and_then(|it| it.get("workflow_call"));
     let is_action = root.get("runs").is_some_and(|it| it.get("steps").is_some());
     // A workflow declares its inputs under `workflow_call`, and an action at its top level.
-    let declaration = call.or(is_action.then_some(root));
-    let Some((call, own_file)) = declaration.zip(chain.last()) else {
+    let declaration = workflow_call.or(is_action.then_some(root));
+    let Some((declaration, own_file)) = declaration.zip(chain.last()) else {
         return vec![start.clone()];
     };
-    let defaults = with_defaults(start, call);
+    let defaults = with_defaults(start, declaration);
 
     // `uses` names an action by its directory, and a workflow by its file.
     let uses_path = if is_action { path::folder(own_file) } else { *own_file };
-    // The callers are searched for in this directory.
+    // Only workflows are searched for calls, and they are all in one directory.
     let directory = if is_action { ".github/workflows" } else { path::folder(own_file) };
     let mut states = Vec::new();
     let mut callers = world.callers(directory, uses_path);
+    // GitHub limits how deeply workflows can call each other. A caller that is already in the chain would be a cycle.
     callers.retain(|(file, _)| chain.len() < MAX_LEVELS && !chain.contains(&file.as_str()));
     'callers: for (file, text) in callers {
         // Parsing a caller counts towards the work limit, by a rough estimate of 32 units for each byte.
@@ -80,7 +81,7 @@ pub(super) fn with_inputs(
                 if is_action && text.contains("GITHUB_ENV") {
                     state.forget_literals();
                 }
-                pass_inputs(call, passed_inputs, &turn, &mut state, budget);
+                pass_inputs(declaration, passed_inputs, &turn, &mut state, budget);
                 states.push(state);
             }
         }
@@ -90,6 +91,7 @@ pub(super) fn with_inputs(
         return vec![defaults];
     }
     // With `workflow_dispatch`, a user can also start the workflow by hand, with the defaults declared there.
+    // The first call supplies the other inputs.
     states.extend(state_of_manual_run(root, &states[0]));
     states
 }

@@ -67,16 +67,8 @@ impl CommandScope {
                     map,
                 );
             }
-            // A delegated task runs on its own host, whichever member of the play starts it.
-            if entry.key.text == "delegate_to" {
-                self.state.run_state.host_condition = None;
-            } else if entry.key.text == "when" && map.get("delegate_to").is_none() {
-                self.record_host_condition(&entry.node);
-            } else if entry.key.text == "run_once"
-                && (entry.node.as_bool() == Some(true) || entry.node.as_text() == Some("yes"))
-            {
-                self.state.run_state.host_condition.get_or_insert(HostCondition::First);
-            }
+            self.limit_ansible_hosts(entry, map);
+
             // In a Taskfile, `dotenv` lists env files to load. In a CI pipeline, it can be GitLab's
             // `artifacts:reports:dotenv`, which a job writes and does not load. `has_final_values` tells them apart,
             // because it holds only in Taskfiles and playbooks.
@@ -90,24 +82,44 @@ impl CommandScope {
         }
     }
 
-    /// Applies an entry of `map` that says where or under which condition its commands run.
+    /// Records on which hosts of its play an Ansible `task` runs, if this `entry` of it limits them.
+    fn limit_ansible_hosts(&mut self, entry: &Entry, task: &Map) {
+        let is_on = |node: &Node| node.as_bool() == Some(true) || node.as_text() == Some("yes");
+        match entry.key.text.as_str() {
+            // A delegated task runs on its own host, whichever member of the play starts it.
+            "delegate_to" => self.state.run_state.host_condition = None,
+            "when" if task.get("delegate_to").is_none() => self.record_host_condition(&entry.node),
+            // Ansible takes the first host, unless a condition has already selected one.
+            "run_once" if is_on(&entry.node) => {
+                self.state.run_state.host_condition.get_or_insert(HostCondition::First);
+            }
+            _ => {}
+        }
+    }
+
+    /// Applies the entry `key: value` of `map`, such as a CI job or an Ansible task, if it says where or under which
+    /// condition its commands run. That later shows which deploys reach the same swarm.
     fn record_target_or_condition(&mut self, key: &str, value: String, map: &Map) {
         let has = |keys: &[&str]| keys.iter().any(|it| map.get(it).is_some());
         match key {
+            // Only in a CI job does this key name a target, such as `production`. Elsewhere, it holds variables.
             "environment" if has(&["steps", "script", "uses"]) => {
                 self.state.run_state.environment = Some(value);
             }
             "hosts" | "delegate_to" => self.state.run_state.host = ansible::group(&value),
-            // The inputs of an action that runs a script over SSH.
+            // `map` has the inputs of an action that runs a script over SSH, such as `appleboy/ssh-action`.
             "host" if has(&["script", "command"]) => {
                 let [user, port] = ["username", "port"].map(|it| map.get(it).map(input_text));
                 let address = ssh_address::join(user.as_deref(), &value, port.as_deref());
+                // Behind a proxy, the address alone might not reach the machine.
                 self.state.run_state.ssh_address = (!has(&["proxy_host"])).then_some(address);
                 self.state.run_state.host = Some(value);
+                // The action passes only the variables that `envs` lists.
                 let passed = map.get("envs").and_then(Node::as_text).unwrap_or_default();
                 self.forget_values_except(passed);
             }
-            // Conditions that compare the same value with different ones are alternatives.
+            // Steps with `if: env.STAGE == 'prod'` and `if: env.STAGE == 'test'` exclude each other. To show that, each
+            // is recorded as taking one branch of a condition that is named after the left side.
             "if" | "when" => {
                 let text = map.get(key).and_then(Node::as_text).unwrap_or_default();
                 if let Some((left, right)) =
@@ -310,7 +322,9 @@ fn unknown_variables(written: &ProgramOutput) -> OverwrittenVariables {
 
     for line in written.text.iter().flat_map(|it| it.lines()).filter(|it| !it.contains('=')) {
         match line.split_once("<<") {
+            // `NAME<<EOF` starts a value of several lines.
             Some((name, _)) => unknown.names.extend([name.to_owned()]),
+            // An unknown line can be an assignment, unless it may be a part of such a value.
             None => unknown.is_open |= !placeholder::is_known(line) && unknown.names.is_empty(),
         }
     }

@@ -75,7 +75,10 @@ fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptF
 
         let place = ScriptSource::line_of(&script.path, line + 1);
         let name = Some(stack.key.text.clone());
-        if let Some(deploy) = facts.deploy(&place, 0, &state, name, vec![stack_file], method) {
+        // The place is one line without a script, so the deploy is at its start.
+        let byte_offset = 0;
+        let files = vec![stack_file];
+        if let Some(deploy) = facts.deploy(&place, byte_offset, &state, name, files, method) {
             deploy.partial = partial;
         }
     }

@@ -119,6 +119,7 @@ fn portainer_stack(
 
     // The variables that Portainer passes are not read, so any variable may be set.
     state.others = true;
+    // Each endpoint of Portainer counts as a swarm of its own.
     state.run_state.host = text("endpoint_id").map(|it| format!("portainer/{it}"));
     let mut method = DeployMethod::with_tool(Tool::Portainer);
     method.flags.prune = arguments.get("prune").and_then(|it| flag(it));
@@ -137,9 +138,10 @@ fn portainer_stack(
         StackFileArgument::File(state.source(&file))
     };
 
-    // Terraform applies all files of a module together.
+    // Terraform applies all files of a module together, so their deploys are one run, named after the directory.
     facts.run = format!("{}/", path::folder(&place.path));
-    facts.deploy(place, 0, &state, name, vec![stack_file], method);
+    let byte_offset = 0;
+    facts.deploy(place, byte_offset, &state, name, vec![stack_file], method);
 }
 
 /// Adds the string values in the `text` of a `.tf` or `.tfvars` file to `values`: assignments such as `stack = "shop"`,

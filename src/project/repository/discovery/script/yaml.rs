@@ -96,7 +96,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     for (caller, mut state) in states.into_iter().enumerate() {
         // Each set of inputs is recorded as a branch, so that their deploys don't count as one execution.
         state.run_state.take("caller", caller);
-        reader.node(
+        reader.read_node(
             &document.root,
             &CommandScope { state, has_final_values, ..CommandScope::default() },
             "",
@@ -115,6 +115,10 @@ pub(super) fn find_deploys_in_jobs(
     }
 }
 
+/// Records the deploys in the jobs of one GitLab `pipeline`.
+///
+/// A job has a *variant* for each set of variables with which it can run, such as each row of `parallel:matrix`. Each
+/// is interpreted by itself, because it can deploy another stack.
 fn read_jobs(
     world: &DiscoveryFiles,
     script: &ScriptFile,
@@ -127,10 +131,13 @@ fn read_jobs(
         let earlier_deploys = reader.facts.deploys.len();
         for (number, variables) in job.variants.iter().enumerate() {
             let mut state = start(&script.path);
+            // A job starts at the root of the checkout.
             state.folders = vec![String::new()].into();
             variables.apply(job.environment.as_deref(), &mut state, &reader.facts.budget);
+            // Each variant is recorded as a branch, so that their deploys don't count as one execution.
             state.run_state.take("variant", number);
 
+            // Effects of the previous variant, such as `docker stack rm`, don't carry over.
             reader.trail = RunState::default();
             let scope = CommandScope { state, ..CommandScope::default() };
             for lines in &job.scripts {
@@ -144,6 +151,7 @@ fn read_jobs(
     }
 }
 
+/// Whether a YAML file is where CI systems keep their pipelines: at the root, or in a hidden directory like `.github`.
 fn is_workflow(path: &str) -> bool {
     path.starts_with('.') || !path.contains('/')
 }
@@ -185,7 +193,7 @@ impl<'r, 't> Reader<'r, 't> {
     /// Reads the item or entry at `index` of the current node.
     fn child(&mut self, index: usize, node: &Node, scope: &CommandScope, key: &str) {
         self.route.push(index);
-        self.node(node, scope, key);
+        self.read_node(node, scope, key);
         self.route.pop();
     }
 
@@ -212,24 +220,32 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
-    /// Reads the value of `key`, or an item of that value.
-    fn node(&mut self, node: &Node, scope: &CommandScope, key: &str) {
+    /// Looks for deploys and related commands in a YAML `node`, which is the value of `key`, or an item of that value.
+    /// The file's schema is not known, so any string may be a shell command.
+    fn read_node(&mut self, node: &Node, scope: &CommandScope, key: &str) {
+        // Each node counts towards the work limit, with a fixed cost and the length of its text.
         if !self.facts.budget.spend(64 + node.as_text().map_or(0, str::len)) {
             return;
         }
 
+        // A job that writes a `.env` and never loads it is reported. So a step that may write one counts too, and so
+        // does each later step, which may load it.
         let concerns_dotenv = |text| {
             matches!(key, "run" | "script") && self.facts.dotenvs.depend_on(&self.facts.run, text)
         };
         match &node.value {
-            Value::Text(text) if (key != "name" && self.matters(text)) || concerns_dotenv(text) => {
+            // A `name` is only a title, even if it reads `docker stack deploy`.
+            Value::Text(text)
+                if (key != "name" && self.may_affect_deploy(text)) || concerns_dotenv(text) =>
+            {
                 self.run_strings(vec![(node, text)], scope);
             }
             Value::List(items) => {
+                // A list has steps, or the words of one command, or the lines of a script.
                 let has_only_scalars =
                     items.iter().all(|it| it.as_map().is_none() && it.as_list().is_none());
                 if !has_only_scalars {
-                    self.list_of_steps(items, scope, key);
+                    self.read_steps(items, scope, key);
                 } else if key == "argv" || is_argv(items) {
                     self.run_argv(items, scope);
                 } else {
@@ -241,29 +257,37 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
-    /// Reads steps or tasks in order. Each can set variables for the later ones.
-    fn list_of_steps(&mut self, items: &[Node], outer: &CommandScope, key: &str) {
+    /// Looks for deploys in a list of CI steps or Ansible tasks, which is the value of `key`.
+    ///
+    /// Each step can affect the later ones. Its variables are passed on in the scope, and effects such as
+    /// `docker stack rm` in `self.trail`.
+    fn read_steps(&mut self, items: &[Node], outer: &CommandScope, key: &str) {
         let mut scope = outer.clone();
         for (index, item) in items.iter().enumerate() {
             let trail_before = self.trail.clone();
             let steps_before = self.steps;
             let conditions_before = self.facts.conditions;
+            // On GitHub's own machines, the steps up to a deploy show which variables it can have. Remember its index.
             if key == "steps" && scope.is_in_hosted_job {
                 scope.state.run_state.hosted_step = Some(index);
             }
             self.child(index, item, &scope, key);
 
-            // A step that was not interpreted might take time, and one with a condition might not run.
-            if self.steps == steps_before {
+            let was_skipped = self.steps == steps_before;
+            if was_skipped {
+                // A step that we did not interpret might take long enough for an earlier `docker stack rm` to finish.
                 self.trail.wait();
             } else if item.get("if").or_else(|| item.get("when")).is_some() {
+                // The step might not run, so keep only the effects that also hold without it.
                 self.trail.intersect(&trail_before);
             }
 
+            // The action or the scripts that a step runs may overwrite variables through `$GITHUB_ENV`.
             if key == "steps" {
                 OverwrittenVariables::by_step(item, self.world, &self.facts.budget)
                     .apply(&mut scope.state);
             }
+            // What the step itself writes there is uncertain if it has an `if`, or its script has an undecided one.
             let is_certain = item.get("if").is_none() && self.facts.conditions == conditions_before;
             self.hand_on_variables(&mut scope, is_certain);
         }
@@ -311,8 +335,10 @@ impl<'r, 't> Reader<'r, 't> {
         {
             return;
         }
-        if let Some(name) = action.split('@').next().filter(|it| !it.is_empty()) {
-            self.facts.start_program(name, &[]);
+        // Like any program, an action may read a `.env` that an earlier step has written.
+        let program = action.split('@').next().unwrap_or_default();
+        if !program.is_empty() {
+            self.facts.start_program(program, &[]);
         }
         // The name of the action says that it deploys, but no known input names the file. Record a deploy without
         // files.
@@ -323,7 +349,7 @@ impl<'r, 't> Reader<'r, 't> {
             self.record_deploy(uses, &scope, stack_name.as_deref(), "", &DeployMethod::default());
         }
 
-        let program = action.split('@').next().unwrap_or_default();
+        // An unknown action may bring the images that the job has built to other nodes.
         self.facts.builds.undistributed.follow_with(&self.facts.run, program, &[]);
 
         // Each of these does nothing unless the mapping has its shape. In order, they look for an action or module that
@@ -349,6 +375,7 @@ impl<'r, 't> Reader<'r, 't> {
     /// can be traced to its source. `map` is a task, or else the arguments of the module `name`.
     fn record_module_writes(&mut self, map: &Map, name: &str, scope: &CommandScope) {
         let mut record_write = |module: &str, argument: &dyn Fn(&str) -> Option<String>| {
+            // A write records only the path of its script, so any line will do.
             let place = ScriptSource::line_of(self.path, 1);
             for state in self.iteration_states(scope) {
                 ansible::record_write(self.world, module, argument, &place, &state, self.facts);
@@ -411,13 +438,16 @@ impl<'r, 't> Reader<'r, 't> {
                 _ => self.child(index, &entry.node, scope, key),
             }
 
-            // Drone and Woodpecker have one job in a file, and its `steps` are at the top level.
+            // Mark the deploys whose result a CI job never checks. GitHub lists its jobs under `jobs`. Drone and
+            // Woodpecker have one job in a file, and its `steps` are at the top level.
             let is_job = match self.route.len() {
                 0 => key == "steps",
                 1 => name == "jobs",
                 _ => false,
             };
-            if is_job && self.path.starts_with('.') {
+            // CI files have paths such as `.github/workflows/deploy.yml` and `.drone.yml`.
+            let is_ci_file = self.path.starts_with('.');
+            if is_job && is_ci_file {
                 self.record_end_of_job(earlier_deploys, || job_end::scripts_of_steps(&entry.node));
             }
         }
@@ -439,7 +469,7 @@ impl<'r, 't> Reader<'r, 't> {
         for node in nodes {
             collect_strings(node, &mut strings);
         }
-        if strings.iter().any(|(_, code)| code.contains("docker") || self.matters(code)) {
+        if strings.iter().any(|(_, code)| code.contains("docker") || self.may_affect_deploy(code)) {
             self.run_strings(strings, scope);
         }
     }
@@ -472,7 +502,7 @@ impl<'r, 't> Reader<'r, 't> {
     }
 
     /// Returns whether `text` can be a command that deploys, or prepares a deploy.
-    fn matters(&self, text: &str) -> bool {
+    fn may_affect_deploy(&self, text: &str) -> bool {
         if mentions_deploy(text) || prepares_deploy(text) || starts(self.world, text) {
             return true;
         }
@@ -526,7 +556,7 @@ impl<'r, 't> Reader<'r, 't> {
         // These indexes lead from the root to the arguments, so that a stack that is written inline can be found again.
         let route = [&self.route[..], &[index]].concat();
         let place = ScriptSource::line_of(self.path, self.line(arguments));
-        // A task that is not counted as interpreted is assumed to take time, in which a removal can finish.
+        // Count the task as interpreted. Otherwise, it would be assumed to last until an earlier removal has finished.
         self.steps += 1;
 
         // The place is a single line without a script, so the byte offsets below are 0.
@@ -562,7 +592,8 @@ impl<'r, 't> Reader<'r, 't> {
     ///
     /// `map` is a step that uses `action`, or else the arguments of the module `key`.
     fn record_unknown_step(&mut self, map: &Map, action: &str, key: &str, scope: &CommandScope) {
-        // `has_final_values` holds in playbooks. A module with `regexp`, such as `replace`, is recorded as an edit.
+        // In a playbook, where `has_final_values` holds, a module gets its file as `path`. One that also has `regexp`,
+        // such as `replace`, is recorded elsewhere as an edit.
         let is_unread_module =
             || scope.has_final_values && map.get("path").is_some() && map.get("regexp").is_none();
         let (program, inputs) = match map.get("with").and_then(Node::as_map) {
@@ -590,6 +621,7 @@ impl<'r, 't> Reader<'r, 't> {
     /// Records the files that a GitHub `action` creates or edits. Its code is not known, so its name and those of its
     /// `inputs` decide.
     fn record_action_writes(&mut self, action: &str, inputs: &Node, state: &ShellState) {
+        // A write records only the path of its script, so any line will do.
         let place = ScriptSource::line_of(self.path, 1);
         for input in inputs.as_map().into_iter().flat_map(|it| &it.entries) {
             let value = replace_template_expressions(input.node.as_text().unwrap_or_default());
@@ -619,7 +651,8 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
-    /// Records the login to a registry that an action makes.
+    /// Records the login to a registry that a GitHub `action` makes with these `inputs`, if any. It shows that the
+    /// registry is private, and whether the password that a deploy sends to the swarm expires.
     fn record_login(&mut self, action: &str, inputs: Option<&Node>, scope: &CommandScope) {
         let input = |name: &str| {
             let text = replace_template_expressions(&scalar(inputs?.get(name)?)?);
@@ -632,7 +665,7 @@ impl<'r, 't> Reader<'r, 't> {
         } else if action.starts_with("docker/login-action") {
             let registry = input("registry").unwrap_or_else(|| "docker.io".to_owned());
             if registry.contains(".dkr.ecr.") {
-                // The action exchanges an access key for a password.
+                // For Amazon ECR, the action exchanges the access key in its inputs for a temporary password.
                 DockerLogin { registry: known(registry), ..DockerLogin::of_cloud(Expiry::Ecr) }
             } else {
                 let password = input("password").unwrap_or_default();
@@ -641,6 +674,7 @@ impl<'r, 't> Reader<'r, 't> {
         } else if let Some(action) = DeployAction::of(action)
             && let Some(password) = action.password_inputs.iter().find_map(|it| input(it))
         {
+            // A known deploy action logs in by itself if it gets a password.
             let registry = input(action.registry_input).unwrap_or_else(|| "docker.io".to_owned());
             DockerLogin::new(known(registry), input(action.user_input).and_then(known), &password)
         } else {
@@ -700,20 +734,24 @@ impl<'r, 't> Reader<'r, 't> {
         true
     }
 
-    /// Records the deploy of an action whose defaults are known.
+    /// Records the deploy of a GitHub action that we have a model of, such as `cssnr/stack-deploy-action`. `action` has
+    /// the names of its inputs, and the defaults for those that the step's `inputs` leave out.
     fn read_known_action(&mut self, action: &DeployAction, inputs: &Node, scope: &CommandScope) {
         let files =
             input(inputs, &[action.files_input]).unwrap_or_else(|| action.default_files.to_owned());
+        // With any `mode` but `swarm`, the action starts the files with Compose. An unknown mode may be `swarm`.
         let mode = input(inputs, action.mode_input.as_slice());
-        if mode.is_some_and(|it| {
+        let runs_compose = mode.is_some_and(|it| {
             placeholder::is_known(&it) && !it.trim().eq_ignore_ascii_case("swarm")
-        }) {
+        });
+        if runs_compose {
             let started = files.split_whitespace().map(|it| scope.state.source(it));
             self.facts.started.extend(started.map(|it| (it, DeployEvidence::Deployed)));
             return;
         }
 
         let is_set = |names: &[&str]| input(inputs, names).is_some_and(|it| !it.is_empty());
+        // A login turns `--with-registry-auth` on. So does any value of the input for that flag, even `false`.
         let forwards_login =
             is_set(action.password_inputs) || is_set(action.forwarding_input.as_slice());
         // An input with an expression makes its flag unknown.
@@ -737,9 +775,10 @@ impl<'r, 't> Reader<'r, 't> {
         let name = input(inputs, &NAMES);
         let first_new = self.facts.deploys.len();
         let mut inner = action_scope(inputs, scope);
+        // An unknown input may belong to a later release of the action, which could set any variable from it.
         inner.state.others |= action.has_unknown_input(Some(inputs));
         self.record_deploy(inputs, &inner, name.as_deref(), &files, &method);
-        // These actions run the client on the runner, and only connect it to the server.
+        // These actions run the Docker client on the runner. One of GitHub's own machines is no node of the swarm.
         for deploy in &mut self.facts.deploys[first_new..] {
             deploy.has_remote_client = scope.is_in_hosted_job;
         }
@@ -873,9 +912,10 @@ fn action_scope(inputs: &Node, outer: &CommandScope) -> CommandScope {
     scope
 }
 
-/// Whether an action without a known input for the stack file deploys to a swarm, as far as its name tells.
+/// Whether the name of a GitHub action, such as `acme/swarm-deploy`, suggests that it deploys to a swarm. This is the
+/// last resort for a step in which no known input names the stack file.
 fn deploys_unnamed_file(action: &str, inputs: Option<&Node>) -> bool {
-    /// These have stacks too.
+    /// Clouds and tools that also deploy "stacks", which have nothing to do with Docker.
     const CLOUDS: [&str; 8] =
         ["aws", "azure", "cdk", "cfn", "cloudformation", "pulumi", "spacelift", "terraform"];
 
@@ -891,12 +931,13 @@ fn deploys_unnamed_file(action: &str, inputs: Option<&Node>) -> bool {
     if has("swarm") || has("portainer") {
         deploys || has("stack")
     } else {
+        // `stack` alone is too common a word to mean Swarm.
         has("stack") && (deploys || has("docker")) && !CLOUDS.into_iter().any(has)
     }
 }
 
-/// Returns whether a command can log in, set a variable, choose a context, remove a stack, or render or edit a stack file, for
-/// a deploy in a later step.
+/// Whether the `text` of a step has a command that can affect a deploy in a later step, such as a login, a build or a
+/// `docker stack rm`. Such a step must be interpreted although it deploys nothing itself.
 fn prepares_deploy(text: &str) -> bool {
     const SETUP_COMMANDS: [&str; 9] = [
         "docker login",

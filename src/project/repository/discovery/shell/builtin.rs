@@ -57,7 +57,7 @@ impl ShellInterpreter<'_, '_> {
             "unset" if first_argument != "-f" => unset(&mut state, words),
             "xargs" => return self.xargs(&state, words),
             "find" => {
-                let found = self.searched(&state, words);
+                let found = self.find_output(&state, words);
                 if let Some(command) = exec_command(words) {
                     // The files may exist only where the script runs.
                     if found.is_empty() && subcommand(command, &["stack"], &["deploy"]).is_some() {
@@ -105,18 +105,23 @@ impl ShellInterpreter<'_, '_> {
         state.variables.copy_arguments_from(&arguments);
     }
 
-    /// Returns the output of a command that only prints, or `None` if it is not one of those.
+    /// Returns what a command that scripts use to build paths, such as `dirname` or `pwd`, prints for the arguments
+    /// `words`. Returns `None` for any other command.
     fn known_output(&self, state: &ShellState, name: &str, words: &[String]) -> Option<String> {
         let first = operand(words, 0);
         Some(match name {
             "echo" | "printf" => echo(words),
+            // The first of `folders` is the most likely working directory.
             "pwd" => path::rooted(state.folders.first().map_or("", |it| it)),
             "dirname" => first.rsplit_once('/').map_or(".", |(folder, _)| folder).to_owned(),
+            // `basename -s .yml shop.yml` is the same as `basename shop.yml .yml`.
             "basename" if first == "-s" => basename(operand(words, 2), operand(words, 1)),
             "basename" => basename(first, operand(words, 1)),
+            // Links are not followed, so the path is printed as it is given.
             "realpath" | "readlink" => {
                 words.iter().rfind(|it| !it.starts_with('-')).cloned().unwrap_or_default()
             }
+            // `git rev-parse --show-toplevel` prints the root of the repository.
             "git" if words.iter().any(|it| it == "--show-toplevel") => path::rooted(""),
             "ls" => self.ls_output(state, words).join("\n"),
             _ => return None,

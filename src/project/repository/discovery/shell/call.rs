@@ -198,7 +198,7 @@ fn state_of_callee(
     if variables == WrapperEnvironment::Unknown {
         state.forget_literals();
     }
-    // Export the assignments among the wrappers. An option such as `--user=deploy` is none.
+    // Export the assignments among the wrappers, as in `env TAG=1`, but not options such as `--user=deploy`.
     for (name, value) in wrappers.iter().filter_map(|it| it.split_once('=')) {
         if is_shell_identifier(name) {
             state.set(name, value);

@@ -29,11 +29,14 @@ pub(super) struct DockerCall<'a> {
 }
 
 impl<'a> DockerCall<'a> {
-    /// Reads the words of a command that precede its arguments.
+    /// Works out where a Docker client runs, and which daemon it reaches. `words` are those before the arguments of its
+    /// subcommand, as in `ssh host docker --context prod stack deploy`.
     pub(super) fn read(state: &'a ShellState, words: &'a [String]) -> Self {
         let (wrappers, words) = words.split_at(program_index(words).unwrap_or_default());
         let remote = ssh_destination(wrappers);
 
+        // Returns a variable as the client sees it. An assignment such as `env DOCKER_HOST=…` wins over the variables
+        // that the script exports, which `ssh` doesn't pass on at all. An empty value counts as unset.
         let variable = |name: &str| {
             let assigned = wrappers.iter().find_map(|it| it.strip_prefix(name)?.strip_prefix('='));
             let is_exported = remote.is_none() && state.given.contains(name);
@@ -53,6 +56,8 @@ impl<'a> DockerCall<'a> {
         };
         let verifies_tls = variable("DOCKER_TLS_VERIFY").is_some();
         let certificate_directory = variable("DOCKER_CERT_PATH");
+        // The address of `ssh` leads to the swarm only if the client there selects no other host, and the script is not
+        // already running on another machine.
         let is_direct = host.is_none() && state.run_state.host.is_none();
         let ssh_address = ssh_address::of_command(wrappers).filter(|_| is_direct);
         Self {
@@ -215,8 +220,10 @@ fn program_index(words: &[String]) -> Option<usize> {
     candidates().find(|it| !is_part_of_option(words, *it)).or_else(|| candidates().next_back())
 }
 
-/// Gives the variables in a selection their `values`. What stays unknown, or may have a password, becomes a
-/// placeholder for the user to fill in.
+/// Fills in the `values` of variables in the options with which a script selects its `swarm`, as in `-H ssh://$1`.
+///
+/// The result appears in suggested commands. So a host or a context that stays unknown, or has a password as in
+/// `ssh://user:secret@host`, becomes a word such as `HOST` for the user to replace.
 pub(in crate::repository::discovery) fn bind_selection(
     swarm: &SwarmSelection,
     values: &[(String, String)],

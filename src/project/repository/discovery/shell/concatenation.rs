@@ -11,13 +11,15 @@ use crate::repository::discovery::shell::state::ShellState;
 const HARMLESS_OPTIONS: [&str; 4] = ["--", "-s", "--squeeze-blank", "-u"];
 
 impl ShellInterpreter<'_, '_> {
-    /// Returns what `cat` prints for its arguments, if they are several files, and no option changes their lines.
+    /// Returns the output of a `cat` that joins several files into one text, as `cat base.yml prod.yml` does. `words`
+    /// are its arguments. Returns `None` if there is nothing to join, or the result is not just the files' lines.
     pub(super) fn concatenated(
         &self,
         state: &ShellState,
         words: &[String],
     ) -> Option<ProgramOutput> {
         let words = words.iter().filter(|it| !HARMLESS_OPTIONS.contains(&it.as_str()));
+        // An option such as `-n` changes the lines. A lone `-` is the standard input.
         if words.clone().any(|it| it.starts_with('-') && it != "-") {
             return None;
         }
@@ -78,10 +80,10 @@ impl ShellInterpreter<'_, '_> {
 
         let has_yaml =
             |content: &ProgramOutput| content.sources.iter().any(|it| path::is_yaml(&it.path));
-        // The parts are joined only if the new one consists of files with at most small changes, and if this run has
-        // written YAML to the file since its last deploy. Otherwise, the start of the file is unknown.
+        // With other content, as from `echo "  replicas: 2"`, the source files alone don't show what Docker gets.
         let can_join = printed.text_besides_sources() != AddedText::Content;
         let earlier = can_join.then(|| self.facts.just_written(state, file)).flatten();
+        // Without an earlier write of YAML to continue, the appended YAML follows text that we don't know.
         let Some(earlier) = earlier.filter(|it| has_yaml(it.content)) else {
             return ProgramOutput { has_unread_start: has_yaml(&printed), ..printed };
         };

@@ -8,7 +8,8 @@ use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
 
 impl ShellInterpreter<'_, '_> {
-    /// Evaluates a condition, or returns `None` if its result cannot be determined.
+    /// Evaluates `head`, the condition of an `if`, such as `[ "$STAGE" = prod ]`. Returns `None` if the result is not
+    /// known until the deploy, so that the caller follows both branches.
     pub(super) fn holds(&mut self, state: &mut ShellState, head: &[ShellCommand]) -> Option<bool> {
         let words = self.test(state, head)?;
         let is_negated = words.first().is_some_and(|it| it == "!");
@@ -16,14 +17,18 @@ impl ShellInterpreter<'_, '_> {
             words.iter().skip(usize::from(is_negated)).map(String::as_str).collect();
 
         let answer = match words.as_slice() {
+            // In `[[ … ]]`, a right side with `*` is a pattern, which is not evaluated.
             [a, "=" | "==", b] if placeholder::is_known(a) && placeholder::is_known(b) => {
                 if b.contains('*') { None } else { Some(a == b) }
             }
             [a, "!=", b] if placeholder::is_known(a) && placeholder::is_known(b) => {
                 if b.contains('*') { None } else { Some(a != b) }
             }
+            // An empty value decides nothing, since it can be a guess, as for `${DEBUG:+1}` with an unknown `DEBUG`.
             ["-z", a] if placeholder::is_known(a) && !a.is_empty() => Some(false),
             ["-n", a] if placeholder::is_known(a) && !a.is_empty() => Some(true),
+            // A file that the repository lacks, such as an ignored `.env`, may exist at the deploy. Remember the test,
+            // since it suggests that the script can do without that file.
             ["-f" | "-e" | "-r" | "-s", path] => {
                 let is_there = !self.find(state, path).is_empty();
                 if !is_there {
@@ -36,8 +41,8 @@ impl ShellInterpreter<'_, '_> {
         answer.map(|it| it != is_negated)
     }
 
-    /// Returns the values that unknown variables must have if a condition is true, as in
-    /// `[ "$1" = production ]`.
+    /// Returns the name and the value of the unknown variable that `head`, the condition of an `if`, tests for
+    /// equality. Inside `if [ "$1" = production ]`, `$1` is known to be `production`. Any other form reveals nothing.
     pub(super) fn condition(
         &mut self,
         state: &mut ShellState,

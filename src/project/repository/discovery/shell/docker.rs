@@ -73,6 +73,7 @@ impl ShellInterpreter<'_, '_> {
         if let Some(at) = subcommand(words, &["stack"], &["deploy", "up"]) {
             return Some(self.deploy(state, words, at, ReleaseMode::AtOnce));
         }
+        // Old versions of Docker have `docker deploy` as a short form.
         if let Some(at) = subcommand(words, &["docker"], &["deploy"]) {
             return Some(self.deploy(state, words, at, ReleaseMode::AtOnce));
         }
@@ -115,7 +116,8 @@ impl ShellInterpreter<'_, '_> {
         state
     }
 
-    /// Interprets `docker stack config`, whose arguments start at the index `at`.
+    /// Interprets `docker stack config`, whose arguments start at the index `at` of `words`. Its output is recorded
+    /// with its source files, so that a `docker stack deploy -c -` which reads it leads to them.
     fn stack_config(&self, state: &ShellState, words: &[String], at: usize) -> ShellState {
         let mut state = state.clone();
         state.output.take();
@@ -126,6 +128,7 @@ impl ShellInterpreter<'_, '_> {
 
         let interpolates = !words.iter().any(|it| it.starts_with("--skip-interpolation"));
         state.output.processing.is_interpolated = interpolates;
+        // This command replaces the variables, so the values that count are those that it sees here.
         if interpolates {
             let rendering = self.rendering(&state, Renderer::Docker);
             state.output.renderings.push(rendering);
@@ -167,11 +170,7 @@ impl ShellInterpreter<'_, '_> {
         release: ReleaseMode,
     ) -> ShellState {
         let (command_words, argument_words) = words.split_at(at);
-        // A variable can hold an option by default, as `${FLAGS:---prune}` does.
-        let is_default_option = |word: &str| {
-            !word.starts_with('-')
-                && placeholder::settled(word).is_some_and(|it| it.starts_with('-'))
-        };
+        // Docker also refuses an `--env-file` before `stack deploy`, so it is checked with the arguments.
         let all_arguments = misplaced_env_file(command_words).iter().chain(argument_words);
         let arguments = DeployArguments::read(all_arguments.map(String::as_str));
         // The reason why Docker would refuse these arguments, such as an unknown option. It counts only if they
@@ -191,12 +190,7 @@ impl ShellInterpreter<'_, '_> {
         }
 
         let files = paths.iter().map(|it| self.deployed_file(state, it)).collect();
-        // Besides the stack name, the positional words can include variables that hold flags, such as `$FLAGS`. Prefer
-        // a known word, and otherwise take the last.
-        // A backslash in a folded YAML string escapes the space before the next option, which is no name either.
-        let may_be_name = |word: &&str| !is_default_option(word) && !word.starts_with(" -");
-        let mut names = arguments.names().iter().copied().filter(may_be_name);
-        let name = names.clone().find(|it| placeholder::is_known(it)).or(names.next_back());
+        let name = likely_stack_name(arguments.names());
         let mut method = DeployMethod {
             flags: deploy_flags(argument_words),
             waits_for_tasks: arguments.switch("--detach") == Some(false),
@@ -206,6 +200,8 @@ impl ShellInterpreter<'_, '_> {
             ..DeployMethod::default()
         };
 
+        // Docker resolves relative paths from the directory of the first file. That is the working directory for the
+        // standard input, and no directory of the repository for `<(…)`.
         if paths[0] == "-" {
             method.working_dir = self.directory_of_pipe(state);
         }
@@ -355,7 +351,7 @@ impl ShellInterpreter<'_, '_> {
 
         let mut files = options(global, &["-f", "--file"]);
         if files.is_empty() {
-            files = self.defaults(&state);
+            files = self.default_compose_files(&state);
         }
         let sources: Vec<ScriptPath> = files.iter().map(|it| state.source(it)).collect();
 
@@ -371,7 +367,7 @@ impl ShellInterpreter<'_, '_> {
         }
 
         let mut printed = ProgramOutput { sources, ..ProgramOutput::default() };
-        let mut pipeline = self.pipeline(&state, words, is_standalone);
+        let mut pipeline = self.compose_pipeline(&state, words, is_standalone);
         self.add_compose_env_files(&state, global, &mut printed, &mut pipeline);
         // Compose replaces the variables, so the values that count are those that it sees here.
         if !words.iter().any(|it| it == "--no-interpolate") {
@@ -430,7 +426,7 @@ impl ShellInterpreter<'_, '_> {
     /// gets from it. For example, `-p shop` decides the names of volumes, and `--profile` selects services.
     ///
     /// `words` are those after `compose`. `is_standalone` means `docker-compose`, whose output format is unknown.
-    fn pipeline(
+    fn compose_pipeline(
         &self,
         state: &ShellState,
         words: &[String],
@@ -458,16 +454,16 @@ impl ShellInterpreter<'_, '_> {
         pipeline.normalizes = !has("--no-normalize");
         pipeline.has_unknown_format = is_standalone;
 
-        // These options change the forms of all values.
+        // With these options, Compose prints its values in forms that we don't model. That is recorded like a filter
+        // whose effect is unknown.
         if has("--no-interpolate") || has("--format") {
-            // A filter with an unknown result stands for that.
             pipeline.add_filter(&[], |_| None);
         }
         pipeline
     }
 
     /// Returns the files that Compose uses if there is no `-f` option.
-    fn defaults(&self, state: &ShellState) -> Vec<String> {
+    fn default_compose_files(&self, state: &ShellState) -> Vec<String> {
         if let Some(files) = state.variables.get("COMPOSE_FILE") {
             return files.split(':').map(str::to_owned).collect();
         }
@@ -490,6 +486,19 @@ impl ShellInterpreter<'_, '_> {
             state.folders.iter().any(|it| self.repository_files.has_file(&path::join(it, &name)))
         })
     }
+}
+
+/// Picks the stack name among the positional `words` of `docker stack deploy`. They can also include variables that
+/// hold flags, as in `$FLAGS shop`, so a known word is preferred. Otherwise, the last one is taken.
+fn likely_stack_name<'w>(words: &[&'w str]) -> Option<&'w str> {
+    // A variable can hold an option by default, as `${FLAGS:---prune}` does.
+    let is_default_option = |word: &str| {
+        !word.starts_with('-') && placeholder::settled(word).is_some_and(|it| it.starts_with('-'))
+    };
+    // A backslash in a folded YAML string escapes the space before the next option, which then starts with that space.
+    let may_be_name = |word: &&str| !is_default_option(word) && !word.starts_with(" -");
+    let mut names = words.iter().copied().filter(may_be_name);
+    names.clone().find(|it| placeholder::is_known(it)).or(names.next_back())
 }
 
 fn count_unknown<'w>(words: impl IntoIterator<Item = &'w str>) -> usize {

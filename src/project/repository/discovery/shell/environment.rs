@@ -93,11 +93,7 @@ impl ShellInterpreter<'_, '_> {
             state.declare(name);
         }
 
-        let own = (self.facts.run.clone(), name.to_owned());
-        self.facts.computed_variables.retain(|it| *it != own);
-        if needs_no_input(right) && self.facts.computed_variables.len() < MAX_COMPUTED_VARIABLES {
-            self.facts.computed_variables.push(own);
-        }
+        self.track_computed_variable(name, right);
 
         // The formula is the right side with the known variables filled in. It is a literal if none remains.
         let formula = assignment.formula(state, &self.facts.budget);
@@ -161,7 +157,18 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Returns the new value of a variable, with placeholders. `literal` is the exact one, if that is known.
+    /// Records whether the script computes a variable itself, as in `HOST=$(hostname)`, so that the user need not
+    /// provide it. `right` is the unexpanded value. Only the last assignment in a script or CI job counts.
+    fn track_computed_variable(&mut self, name: &str, right: &str) {
+        let entry = (self.facts.run.clone(), name.to_owned());
+        self.facts.computed_variables.retain(|it| *it != entry);
+        if needs_no_input(right) && self.facts.computed_variables.len() < MAX_COMPUTED_VARIABLES {
+            self.facts.computed_variables.push(entry);
+        }
+    }
+
+    /// Returns the value that a variable has after a shell `assignment`, with placeholders for its unknown parts.
+    /// `literal` is the exact value, if that is known. An array is stored as its elements, separated by spaces.
     fn assigned_value(
         &mut self,
         state: &mut ShellState,
@@ -174,10 +181,11 @@ impl ShellInterpreter<'_, '_> {
         }
 
         let value = match right.strip_prefix('(') {
-            Some(list) => self.array(state, name, list.trim_end_matches(')')),
+            Some(list) => self.expand_array(state, name, list.trim_end_matches(')')),
             None => self.string(state, right),
         };
         match state.variables.get(name) {
+            // `FILES+=(b.yml)` adds elements, whereas `TAG+=-rc` extends the text.
             Some(old) if appends && right.starts_with('(') => format!("{old} {value}"),
             Some(old) if appends => format!("{old}{value}"),
             _ => value,
@@ -199,12 +207,12 @@ impl ShellInterpreter<'_, '_> {
             if !self.inputs.contains(name) {
                 self.inputs.insert(name.to_owned());
             }
-            // A GitLab job that reads a variable which nothing sets must get it from the project's settings, unless it
-            // is one of GitLab's own `CI_…`. GitLab passes all of those settings, so there may be more. The second test
-            // is for commands from included files with other names.
-            let is_in_job = self.place.path.contains("gitlab")
+            // The commands of a GitLab job can also be in an included file with any name.
+            let is_in_gitlab_job = self.place.path.contains("gitlab")
                 || (self.facts.calls.is_empty() && self.facts.run.starts_with(gitlab::PIPELINE));
-            self.has_more |= is_in_job && !name.starts_with("CI_");
+            // There, a variable that is not one of GitLab's own `CI_…` must come from the project's settings. GitLab
+            // passes all of those, so the job may have more variables than it reads.
+            self.has_more |= is_in_gitlab_job && !name.starts_with("CI_");
         }
 
         match name {
@@ -216,9 +224,9 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Returns the elements of an array joined by spaces. Elements with a key are also stored as
-    /// separate variables.
-    fn array(&mut self, state: &mut ShellState, name: &str, list: &str) -> String {
+    /// Expands the `list` between the parentheses of a Bash array, as in `FILES=(base.yml "$1.yml")`, and returns its
+    /// elements joined by spaces. An element such as `[prod]=a.yml` is also stored as the variable `name[prod]`.
+    fn expand_array(&mut self, state: &mut ShellState, name: &str, list: &str) -> String {
         let mut elements = Vec::new();
         let mut rest = list;
         loop {

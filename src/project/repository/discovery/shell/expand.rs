@@ -40,9 +40,11 @@ impl Fields {
         self.is_open = true;
     }
 
-    /// Appends an unquoted value, splitting it into fields at whitespace.
+    /// Appends the value of an unquoted expansion such as `$FILES`. As in a shell, whitespace in it ends the current
+    /// *field*, which is one argument of the command.
     fn split(&mut self, value: &str) {
-        // A placeholder cannot be split, so the words of its default take its place.
+        // The placeholder for an unknown `${FILES:--c a.yml}` would be broken by a split at the space in its default.
+        // So the default is used as the value.
         let is_list =
             |it: &StringPart| matches!(it, StringPart::Variable(_, Some(it)) if it.contains(' '));
         if !placeholder::is_known(value)
@@ -76,7 +78,8 @@ impl ShellInterpreter<'_, '_> {
         self.fields_of_all(state, &[word])
     }
 
-    /// Expands the words of a command into one list of fields.
+    /// Expands the `words` of a shell command into the arguments that its program gets, which a shell calls *fields*.
+    /// One word can give several, as `$FILES` and `{a,b}.yml` do.
     pub(super) fn fields_of_all(
         &mut self,
         state: &mut ShellState,
@@ -84,7 +87,9 @@ impl ShellInterpreter<'_, '_> {
     ) -> Vec<String> {
         let mut fields = Fields { done: Vec::with_capacity(words.len()), ..Fields::default() };
         for word in words {
+            // A CI system fills in expressions such as `${{ matrix.stack }}` before the shell sees the word.
             let word = self.resolved(state, word.as_ref());
+            // Brace expansion needs a comma. It copies the word for each choice, so a huge word is left alone.
             let may_have_braces = word.len() <= MAX_BRACES && word.contains(',');
             let alternatives =
                 if may_have_braces { &braces(&word) } else { std::slice::from_ref(&word) };
@@ -287,6 +292,7 @@ impl ShellInterpreter<'_, '_> {
             return placeholder::unknown();
         }
 
+        // Copying the value counts towards the work limit.
         let current_value =
             state.variables.get(&name).filter(|it| self.facts.budget.spend(it.len()));
         if operation.is_empty() {
@@ -375,6 +381,8 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
+    /// Returns the value of `${name:-word}`. `set` is the value that the script has given the variable. Without one,
+    /// the caller can still supply it, so the result is a placeholder that carries the default.
     fn or_default(
         &mut self,
         state: &mut ShellState,
@@ -504,7 +512,8 @@ fn braces(word: &str) -> Vec<Cow<'_, str>> {
     found
 }
 
-/// Expands one pair of braces in every word, until there are too many results.
+/// Performs one round of Bash's brace expansion, which expands the first pair in each word: `{a,b}.{yml,env}` becomes
+/// `a.{yml,env}` and `b.{yml,env}`. Once there are too many results, the remaining words stay as they are.
 fn expand_one_pair<'w>(words: &[Cow<'w, str>]) -> Vec<Cow<'w, str>> {
     const MAX_RESULTS: usize = 1000;
 

@@ -30,8 +30,8 @@ impl ShellInterpreter<'_, '_> {
 
         let (known_names, unknown_words): (Vec<&str>, Vec<&str>) =
             arguments.names().iter().partition(|it| placeholder::is_known(it));
-        // Any string of a YAML file is tried as a command, even a title such as `docker stack deploy shop`. So there,
-        // it counts only if a variable or `xargs` can supply the files.
+        // The strings of a YAML file are tried as commands, but `docker stack deploy shop` may just be a title. So
+        // there, it counts only if a variable or `xargs` can supply the files.
         let may_be_title = unknown_words.is_empty()
             && !gets_more_words
             && detect_script_format(&self.place.path) == Some(ScriptFormat::Yaml);

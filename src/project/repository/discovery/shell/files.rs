@@ -183,18 +183,8 @@ impl ShellInterpreter<'_, '_> {
             _ => program,
         };
 
-        // A tool that gets a directory may change the files in it, so the last word is also recorded with a final `/`.
-        // That applies to `.` just with an option such as `--fix`, because most tools only read it. Any other word must
-        // have no dot, which would suggest a file, and must not be a target, as `deploy` is in `make deploy`.
-        let has_targets = matches!(ProgramAction::of(program), ProgramAction::RunsTargets(_));
-        let is_current_directory = |word: &str| matches!(word, "." | "./");
-        let directory = match words.last() {
-            Some(last) if is_current_directory(last) && asks_to_write(words) => {
-                Some("./".to_owned())
-            }
-            Some(last) if !has_targets && !last.contains('.') => Some(format!("{last}/")),
-            _ => None,
-        };
+        // A tool that gets a directory may change the files in it. `directory_to_change` decides whether `.` counts.
+        let directory = directory_to_change(program, words);
 
         // Documentation, and scripts that lead to no deploy, do not count as creating files.
         let is_in_deploy = !self.facts.is_example && !self.facts.is_auxiliary;
@@ -236,9 +226,9 @@ impl ShellInterpreter<'_, '_> {
         if !is_in_place && !only_prints && !only_reads(program, words) {
             self.record_unread_step(state, program, words);
         }
-        // The rest records edits. Those come from `-i`, and from an interpreter or a script such as `render.py`, which
-        // may write the files that it gets.
-        if !is_in_place && !is_own_program(program) {
+        // An interpreter, or a script such as `render.py`, may write the files that it gets, even without `-i`.
+        let may_edit = is_in_place || is_own_program(program);
+        if !may_edit {
             return;
         }
 
@@ -271,6 +261,24 @@ impl ShellInterpreter<'_, '_> {
 /// Whether a word is an option such as `-i` or `--inplace`, as `yq` has.
 fn is_in_place_option(word: &str) -> bool {
     word.starts_with("-i") || word.starts_with("--in")
+}
+
+/// Returns the last of the arguments `words` of an unknown `program` with a final `/`, if it can be a directory whose
+/// files the program changes, as `stacks` is in `some-tool stacks`.
+fn directory_to_change(program: &str, words: &[String]) -> Option<String> {
+    let last = words.last()?;
+    // Most tools only read `.`, unless they get an option such as `--fix`.
+    if is_current_directory(last) {
+        return asks_to_write(words).then(|| "./".to_owned());
+    }
+    // In `make deploy`, the word is a target.
+    let is_target = matches!(ProgramAction::of(program), ProgramAction::RunsTargets(_));
+    let may_be_file = last.contains('.');
+    (!is_target && !may_be_file).then(|| format!("{last}/"))
+}
+
+fn is_current_directory(word: &str) -> bool {
+    matches!(word, "." | "./")
 }
 
 /// Splits the arguments `words` of a command that edits files into those files and the rest of the command, as it would
@@ -363,16 +371,20 @@ fn written_files(program: &str, words: &[String]) -> Vec<String> {
         options(words, &["-o", "--output", "--out", "-out", "-keyout", "--output-document"]);
     match (program, operands.as_slice()) {
         ("sponge" | "tee" | "touch", _) => operands.into_iter().cloned().collect(),
+        // `curl -O` takes the name from the URL. Its `-o FILE` can also end a group of options, as in `-sSLo FILE`.
         ("curl", _) if has_short_option('O') => names_from_urls(),
         ("curl", _) if named_outputs.is_empty() => option_values('o'),
+        // For `wget`, the name from the URL is the default, and `-O FILE` chooses another.
         ("wget", _) if has_short_option('O') => option_values('O'),
         ("wget", _) if named_outputs.is_empty() => names_from_urls(),
         ("git", [command, _, directory]) if *command == "clone" => vec![(*directory).clone()],
         ("git", [command, ..]) if *command == "clone" => names_from_urls(),
+        // `-c` creates the password file.
         ("htpasswd", [file, ..]) if has_short_option('c') => vec![(*file).clone()],
         ("ssh-keygen", _) => {
             option_values('f').into_iter().flat_map(|it| [format!("{it}.pub"), it]).collect()
         }
+        // The files in an archive are not known, so only the directory to which it is extracted is returned.
         ("unzip", _) => option_values('d'),
         ("tar", _) if words.first().is_some_and(|it| it.contains('x')) => option_values('C'),
         _ => named_outputs,

@@ -29,6 +29,7 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
                 .filter(|it| it.other_options.is_empty() && !it.is_in_place)?;
             sed(&arguments.possible_scripts(words).join("\n"), arguments.is_extended, text)
         }
+        // `-v`, `-E` and `-e` are modeled. `-h` and `-s` only hide file names and errors.
         "grep" | "egrep" if letters.chars().all(|it| "vEehs".contains(it)) => {
             grep(program, &letters, &arguments, text)
         }
@@ -41,7 +42,7 @@ pub(super) fn filtered(program: &str, words: &[String], text: &str) -> Option<St
         "yq" => yq(arguments, text),
         "tr" if options == ["-d"] => {
             let [characters] = arguments[..] else { return None };
-            // Escapes, classes and ranges are not modeled.
+            // Escapes, classes and ranges are not modeled. The short length limits the work for each character.
             let is_plain = characters.len() < 16 && !characters.contains(['\\', '[', '-']);
             is_plain.then(|| text.replace(|it| characters.contains(it), ""))
         }
@@ -253,7 +254,8 @@ pub(in crate::repository::discovery) struct EditorArguments<'w> {
 }
 
 impl<'w> EditorArguments<'w> {
-    /// Reads the unquoted `words` after the name of a `program`. Returns `None` for any other program.
+    /// Sorts the unquoted arguments `words` of `sed` or `perl` into options, scripts and files, as for
+    /// `sed -i s/a/b/ stack.yml`. Returns `None` for any other `program`.
     pub(in crate::repository::discovery) fn read(
         program: &str,
         words: &'w [String],
@@ -262,6 +264,7 @@ impl<'w> EditorArguments<'w> {
             return None;
         }
 
+        // Perl's patterns are read like the extended ones of `sed -E`.
         let mut arguments = Self { is_extended: program == "perl", ..Self::default() };
         let mut rest = words.iter().map(String::as_str).enumerate().peekable();
         while let Some((index, word)) = rest.next() {
@@ -270,6 +273,7 @@ impl<'w> EditorArguments<'w> {
                 continue;
             }
             match arguments.add_option(word) {
+                // The script is the next word, as in `-e s/a/b/`.
                 Some("") => arguments.scripts.extend(rest.next().map(|(_, script)| script)),
                 script => arguments.scripts.extend(script),
             }
@@ -277,6 +281,7 @@ impl<'w> EditorArguments<'w> {
             rest.next_if(|(_, next)| word.ends_with('i') && matches!(*next, "" | ".bak" | ".orig"));
         }
 
+        // Without `-e`, the first operand is the script.
         if arguments.scripts.is_empty() && !arguments.files.is_empty() {
             arguments.scripts.push(&words[arguments.files.remove(0)]);
         }
@@ -426,7 +431,8 @@ fn partial_regex(pattern: &str, is_extended: bool) -> Option<Arc<Regex>> {
         .or_else(|| regex(&pattern.replace("{{", r"\{\{").replace("}}", r"\}\}"), true))
 }
 
-/// Converts a basic regular expression to an extended one, in which brackets need no backslash.
+/// Converts a basic regular expression, the default of `sed` and `grep`, to an extended one. The two swap the meanings
+/// of `(` and `\(`, and likewise for `)`, `{`, `}`, `|`, `+` and `?`.
 fn extended(pattern: &str) -> String {
     let mut done = String::new();
     let mut rest = pattern.chars();
@@ -438,7 +444,7 @@ fn extended(pattern: &str) -> String {
                 None => {}
             },
             '(' | ')' | '{' | '}' | '|' | '+' | '?' => done.extend(['\\', it]),
-            // This is an anchor only at the end of a pattern or a group.
+            // `$` is an anchor only at the end of the pattern, or of a group as in `$\)`. In `$TAG`, it is literal.
             '$' if rest.as_str().starts_with(|it| it != '\\') => done.extend(['\\', it]),
             _ => done.push(it),
         }

@@ -8,13 +8,14 @@ use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
 
 impl ShellInterpreter<'_, '_> {
-    /// Returns the paths that `find` prints. Each starts with the directory as the command spells
-    /// it.
-    pub(super) fn searched(&self, state: &ShellState, words: &[String]) -> Vec<String> {
+    /// Returns the paths that `find` prints for the arguments `words`, as in `find stacks -name '*.yml'`, going by the
+    /// files of the repository. Each starts with the directory as the command spells it.
+    pub(super) fn find_output(&self, state: &ShellState, words: &[String]) -> Vec<String> {
         let folder = words.first().filter(|it| !it.starts_with('-')).map_or(".", |it| it);
         let folder = folder.trim_end_matches('/');
         let wants_folders = words.windows(2).any(|it| it[0] == "-type" && it[1] == "d");
 
+        // Each word may be a pattern to compile and to try on all files, which counts towards the work limit.
         let size: usize = words.iter().map(String::len).sum();
         let cost = words.len() * (SEARCH / 4 + self.repository_files.search_cost()) + 64 * size;
         if !self.facts.budget.spend(cost) {
@@ -22,8 +23,9 @@ impl ShellInterpreter<'_, '_> {
         }
 
         let conditions = Conditions::new(folder, words);
-        for at in &*state.folders {
-            let top = path::join(at, folder);
+        // The working directory is not always certain, so take the most likely one in which something is found.
+        for working_directory in &*state.folders {
+            let top = path::join(working_directory, folder);
             let below: Vec<&str> = if wants_folders {
                 self.repository_files.directories_below(&top).collect()
             } else {
@@ -50,6 +52,8 @@ struct Conditions<'w> {
 }
 
 impl<'w> Conditions<'w> {
+    /// Compiles the tests among the arguments `words` of a `find` that searches `folder`, such as
+    /// `-name '*.yml' -not -path './old/*'`.
     fn new(folder: &'w str, words: &'w [String]) -> Self {
         // As an approximation, any `-o` makes all name and path tests alternatives.
         let has_choice = words.iter().any(|it| matches!(it.as_str(), "-o" | "-or"));
@@ -60,6 +64,7 @@ impl<'w> Conditions<'w> {
             let is_name = !matches!(pair[0].as_str(), "-maxdepth" | "-mindepth");
             let is_negated = at > 0 && matches!(words[at - 1].as_str(), "!" | "-not");
 
+            // Exclusions and limits on the depth apply to every alternative.
             if is_negated {
                 found.all.push(Box::new(move |path| !holds(path)));
             } else if is_name && has_choice {
@@ -77,7 +82,8 @@ impl<'w> Conditions<'w> {
     }
 }
 
-/// Compiles one test for the paths below `folder`. Returns `None` for any other option.
+/// Compiles one test of `find`, such as `-name '*.yml'`, into a predicate for paths that start with `folder`, the
+/// searched directory. Returns `None` if `option` is no supported test.
 fn condition<'w>(folder: &'w str, option: &str, value: &str) -> Option<Condition<'w>> {
     let depth = move |path: &str| path[folder.len()..].matches('/').count();
     let limit = value.parse::<usize>().ok();

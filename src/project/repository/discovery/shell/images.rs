@@ -49,6 +49,7 @@ impl ShellInterpreter<'_, '_> {
             &["--build-arg", "--builder", "--progress", "--ssh", "-m", "--memory"],
         );
         for file in files {
+            // A file without the word `build` is not worth parsing.
             let text = self.text(state, file).filter(|it| it.contains("build")).unwrap_or_default();
             let root = yaml::parse(SourceId::default(), &text).root;
 
@@ -57,6 +58,8 @@ impl ShellInterpreter<'_, '_> {
                     selected_services.is_empty() || selected_services.contains(&&key.text);
                 let Some(image) = built_image(node).filter(|_| is_wanted) else { continue };
                 let facts = &mut *self.facts;
+                // Only an image without variables is recorded under its exact name. `shop:${TAG}` can still be matched
+                // as `shop:*`, but with a variable before the tag, it is unknown which image is built.
                 let pattern = match image.split_once('$') {
                     None => {
                         facts.builds.build_locally(&facts.run, image);

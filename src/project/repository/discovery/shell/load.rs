@@ -40,8 +40,11 @@ pub(super) enum LoadedTextUse {
 }
 
 impl ShellInterpreter<'_, '_> {
-    /// Calls `load` with each file that a path can refer to, and returns all resulting states. `written` has that path,
-    /// and the way in which the file is read.
+    /// Calls `load` with each file of the repository that a script can mean when it loads variables, and returns all
+    /// resulting states. For example, `. "$STAGE.env"` can mean `prod.env` or `test.env`.
+    ///
+    /// `written` has the path as the script gives it. `exports` means that all variables of the file are exported, as
+    /// after `set -a`.
     fn with_each_file(
         &mut self,
         mut state: ShellState,
@@ -55,16 +58,20 @@ impl ShellInterpreter<'_, '_> {
         let mut found = if has_blank { Vec::new() } else { self.find(&state, path) };
         found.retain(|it| !self.is_matched_by_chance(path, &state, &it.path));
         if found.is_empty() {
+            // After a test such as `[ -f .env ]`, the script may be able to do without the file.
             let is_tested = self.tested_files.contains(path::name(path));
             let need = if is_tested { FileNeed::Tested } else { FileNeed::Required };
             state.miss_file(written, exports, need);
+            // The file may exist at the deploy, and overwrite the values that the script has set.
             state.forget_literals();
             return vec![state];
         }
 
         let all =
             self.facts.budget.exceeded_limits.take(Limit::EnvFiles, &found).flat_map(|file| {
+                // With `prod.env` for `$STAGE.env`, `STAGE` is `prod` from here on.
                 let mut state = state.bound(&file.values, &self.facts.budget);
+                // Each file leads to another deploy. Recording the choice keeps their states from being merged.
                 if found.len() > 1 && !state.choices.contains(&file.path) {
                     state.choices.push(file.path.clone());
                 }
@@ -176,6 +183,8 @@ impl ShellInterpreter<'_, '_> {
         let earlier_deploys = self.facts.deploys.len();
         let earlier_functions = self.functions.len();
         let (mut states, unfollowed_offset) = self.run_sourced(state, &parsed.commands);
+        // The file is also interpreted by itself, and then lacks this script's variables. If it deploys here, or its
+        // functions do later, that attempt must not be reported as a deploy with unknown files.
         if self.facts.has_named_files_after(earlier_deploys) {
             self.facts.helper_runs.insert(file.path.clone());
         }
@@ -353,10 +362,11 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Interprets `eval` with its unexpanded arguments.
+    /// Interprets `eval` with its unexpanded `arguments`, and returns a state for each possible path through it.
     pub(super) fn eval(&mut self, mut state: ShellState, arguments: &[String]) -> Vec<ShellState> {
         let words: Vec<String> =
             arguments.iter().flat_map(|it| self.fields(&mut state, it)).collect();
+        // `eval "$(cat .env)"` loads an env file. Without the quotes, the shell joins its lines into one.
         if let ([argument], [word]) = (arguments, &words[..])
             && let Some(output) = self.output_in(&state, word)
         {
@@ -369,15 +379,17 @@ impl ShellInterpreter<'_, '_> {
         }
 
         // An unknown command is taken for a line of the input, as in `while read l; do eval "$l"; done < .env`.
-        let runs_input = !state.input.sources.is_empty()
-            && words.first().is_some_and(|it| {
-                !matches!(placeholder::parts(it)[..], [StringPart::Known(_), ..] | [])
-            });
+        let starts_unknown = |word: &String| {
+            !matches!(placeholder::parts(word)[..], [StringPart::Known(_), ..] | [])
+        };
+        let runs_input =
+            !state.input.sources.is_empty() && words.first().is_some_and(starts_unknown);
         if runs_input {
             let input = state.input.take();
             return self.load(state, &input, LoadedTextUse::Unknown);
         }
 
+        // Unknown text, as in `eval "$(some-tool)"`, can assign any variable.
         if !words.iter().all(|it| placeholder::is_known(it)) {
             state.forget_literals();
         }
@@ -520,10 +532,14 @@ impl ShellState {
         self.note_file(LoadedFile::new(path, syntax), true);
     }
 
-    /// Exports the assignments of an env file. A value is known only if Compose reads it, and a shell does not disagree.
+    /// Exports the variables in `text`, the env file at `path`, for a tool such as `dotenv`.
+    ///
+    /// Such tools differ in how they read quotes and escapes. So the file is read both as Compose and as a shell
+    /// would, and a value is known only if Compose reads it, and the shell does not disagree.
     fn export_agreed_values(&mut self, path: &str, text: &str, budget: &ScriptBudget) {
         let of_compose = env_file::parse(text).assignments;
         let of_shell = shell_file::as_meant(text).assignments;
+        // A line with only a name has no `text`, and assigns nothing.
         let mut readings: Vec<_> = of_compose
             .iter()
             .map(|assignment| Reading { assignment, is_of_compose: true })
@@ -539,7 +555,8 @@ impl ShellState {
         }
     }
 
-    /// Returns the value that Compose reads in a line, if the other readings have it too.
+    /// Returns the value in one line of an env file, if Compose reads one and a shell does not disagree. `readings` has
+    /// the line as each of them reads it, with Compose first.
     fn agreed_value(&self, readings: &[Reading], budget: &ScriptBudget) -> Option<UnexpandedValue> {
         let value_of =
             |reading: &Reading| self.evaluate(&UnexpandedValue(reading.assignment.text.clone()?));

@@ -140,7 +140,8 @@ fn with_children(
 
     // These variables can get their values from outside a job, so its own values for them are not certain.
     let mut overrides = VariableOverrides::of(&files, definitions.iter().map(|it| &it.keys));
-    // This file is not `.gitlab-ci.yml`, which may start it in a way that we did not follow.
+    // A pipeline in another file than `.gitlab-ci.yml` may be triggered from there in a way that we did not follow, and
+    // then gets the variables of that `root`.
     if let Parent::Possible(root) = parent {
         overrides.add_parent(root);
     }
@@ -269,13 +270,16 @@ impl<'a> Builder<'a> {
         node
     }
 
-    /// Returns a node in which each `!reference` is replaced with the value that it names.
+    /// Returns a copy of `node` in which each of GitLab's `!reference` tags, such as `!reference [.setup, script]`, is
+    /// replaced with the value that it names. `depth` counts the references that led here, which ends cycles.
     fn resolved(&mut self, node: &Node, depth: usize) -> Node {
         let value = match &node.value {
             Value::List(keys) if self.files.is_reference(node) => {
+                // The first key names a top-level entry, and the others lead into it.
                 let mut keys = keys.iter().filter_map(Node::as_text);
                 let start = self.extended(keys.next().unwrap_or_default(), depth);
                 let found = keys.try_fold(&start, |node, key| node.get(key));
+                // The value can be in a remote include, which we lack.
                 self.is_incomplete |= found.is_none();
                 return found.map_or_default(|it| self.resolved(it, depth + 1));
             }

@@ -167,7 +167,8 @@ pub(super) fn below(
     all.collect()
 }
 
-/// Returns the combinations of `parallel:matrix`, or one that is empty. If they are too many, the values are unknown.
+/// Returns the variables of each job that GitLab's `parallel:matrix` creates. For example, `- STACK: [web, db]` creates
+/// two. `None` is an unknown value.
 fn combinations(matrix: Option<&Node>) -> Vec<Vec<(&str, Option<String>)>> {
     let rows = flattened(matrix);
     let mut found = Vec::new();
@@ -179,6 +180,8 @@ fn combinations(matrix: Option<&Node>) -> Vec<Vec<(&str, Option<String>)>> {
         }
     }
 
+    // Without a matrix, the job runs once, with no such variables. A matrix above GitLab's limit also counts as one
+    // job, in which all its variables are unknown.
     if found.is_empty() {
         let keys = rows.into_iter().flat_map(|it| entries(Some(it)));
         found.push(keys.map(|it| (it.key.text.as_str(), None)).collect());
@@ -218,8 +221,8 @@ impl JobVariables {
         }
     }
 
-    /// Replaces the variables in a value. Unknown ones become placeholders, and so do doubtful ones if the result
-    /// `must_be_certain`.
+    /// Expands `$NAME` and `${NAME}` in the value of a GitLab variable. Unknown variables become placeholders. If the
+    /// result `must_be_certain`, so do those that may be replaced at run time, as by a `dotenv` report.
     fn expand(
         &self,
         text: &str,

@@ -327,7 +327,8 @@ fn unknown() -> Vec<Content> {
     vec![Content::Unknown]
 }
 
-/// Whether a program is known to run no code of the repository, and to write only the files among its `operands`.
+/// Whether a program, such as `sed` or `cp`, is known to run no code of the repository, and to write only the files
+/// among its `operands`. Any other program might set variables for the later steps of a CI job.
 fn only_changes_named_files(program: &str, operands: &[String]) -> bool {
     match ProgramAction::of(program) {
         // A container can run the deploy with other variables, or write to a mounted directory.

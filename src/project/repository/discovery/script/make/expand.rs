@@ -64,7 +64,8 @@ impl MakeScope<'_, '_> {
         expanded + rest
     }
 
-    /// Evaluates the inside of `$(NAME)`, `$(NAME:a=b)` or `$(function words)`.
+    /// Evaluates the text between the brackets of a reference in a Makefile: a function call such as
+    /// `$(notdir $(FILE))`, a substitution such as `$(FILES:.in=.yml)`, or a variable such as `$(STACK)`.
     fn reference(&mut self, inner: &str, depth: usize) -> String {
         if let Some((function, words)) = inner.split_once([' ', '\t']) {
             return self.function(function, words.trim_start(), depth);
@@ -73,6 +74,7 @@ impl MakeScope<'_, '_> {
             && let Some((from, to)) = replacement.split_once('=')
         {
             let value = self.value(name, depth);
+            // Without a `%`, Make replaces the end of each word, so `.in=.yml` means `%.in=%.yml`.
             let (from, to) = if from.contains('%') {
                 (from.to_owned(), to.to_owned())
             } else {
@@ -81,6 +83,7 @@ impl MakeScope<'_, '_> {
             return each(&value, &|it| substitute(it, &from, &to), self.budget);
         }
 
+        // The name can be computed, as in `$(HOST_$(STAGE))`.
         let name = self.expand(inner, depth);
         self.value(&name, depth)
     }

@@ -179,7 +179,7 @@ impl<'s, 't> MakeScope<'s, 't> {
 
         // The order matters. Each recipe line starts from `base`, which must have the variables of the env files, and
         // the names of targets can use those variables too.
-        scope.include();
+        scope.read_included_env_files();
         scope.base = scope.state.clone();
         scope.index_rules();
         scope
@@ -267,11 +267,13 @@ impl<'s, 't> MakeScope<'s, 't> {
         facts.calls.pop();
 
         self.automatic = automatic_variables(target, stem, prerequisite_list);
+        // `made` has the generated files, and `steps` the unknown programs that may change a file.
         let writes_before = facts.made.len() + facts.steps.len();
         for (line, command) in rules.iter().flat_map(|it| &it.commands) {
             self.run(*line, command, facts);
         }
 
+        // Deploying, writing a file, removing a stack or switching the Docker context keeps a target from being idle.
         let has_effect = facts.deploys.len() != deploys_before
             || facts.made.len() + facts.steps.len() != writes_before
             || self.base.run_state != run_state_before;
@@ -292,14 +294,17 @@ impl<'s, 't> MakeScope<'s, 't> {
         needs.join(" ")
     }
 
-    /// Reads the env files that the Makefile includes.
-    fn include(&mut self) {
+    /// Reads the env files that the Makefile includes, as with `include .env`, and exports those of their variables
+    /// that Make passes to recipes.
+    fn read_included_env_files(&mut self) {
         let make = self.make;
         let mut is_missing = false;
         for (file, is_conditional) in &make.env_files {
+            // Searching for the file counts towards the work limit.
             if !self.budget.spend(SEARCH + 64 * file.len()) {
                 return;
             }
+            // Make can go on without the file after `-include`, or if the `include` is inside a condition.
             let is_optional = *is_conditional || make.optional_includes.contains(file);
             let need = if is_optional { FileNeed::Optional } else { FileNeed::Required };
             let file = self.expand(file, 0);
@@ -308,6 +313,7 @@ impl<'s, 't> MakeScope<'s, 't> {
                 Some(first) if placeholder::is_known(&file) => {
                     self.include_file(&first.path, *is_conditional);
                 }
+                // The repository lacks the file, or its name is not known, as in `include $(STAGE).env`.
                 _ => {
                     is_missing = true;
                     if make.exports_all {
@@ -318,6 +324,8 @@ impl<'s, 't> MakeScope<'s, 't> {
         }
         self.export_included();
 
+        // A missing file might assign or export any variable. After a bare `export` in the Makefile, all of its
+        // variables reach the commands. `others` records that we don't know their names.
         self.lacks_include = is_missing;
         self.state.others |= is_missing && make.exports_all;
         self.state.may_have_unknown_variables |= is_missing;
@@ -401,9 +409,11 @@ impl<'s, 't> MakeScope<'s, 't> {
         [self.arguments].into_iter().chain(specific).chain([&self.make.global]).collect()
     }
 
-    /// Returns the set of variables that decides the value of `name`, or `None` if the environment or an env file does.
+    /// Returns the *layer* that decides the value of the Make variable `name`: the assignments of the command line, of
+    /// a target, or of the whole Makefile. Returns `None` if the environment or an included env file decides.
     fn layer_of(&self, name: &str) -> Option<&'s MakeVariables> {
         let layer = self.layers().into_iter().find(|it| it.values.contains_key(name))?;
+        // A value from the environment wins over `?=`, and one from an env file over a global assignment.
         let is_passed = self.base.given.contains(name) && self.base.variables.get(name).is_some();
         let is_included =
             std::ptr::eq(layer, &raw const self.make.global) && self.included.contains_key(name);
@@ -420,7 +430,8 @@ impl<'s, 't> MakeScope<'s, 't> {
 
         // Exporting is costly, so it is done only for Docker, for `envsubst`, and for calls of deploy scripts.
         let may_run_docker = ["stack", "compose"].iter().any(|it| text.contains(it));
-        if may_run_docker || mentions_renderer(&text) || starts(self.world, &text) {
+        let calls_deploy_script = || starts(self.world, &text);
+        if may_run_docker || mentions_renderer(&text) || calls_deploy_script() {
             self.export();
         }
 
@@ -467,17 +478,21 @@ impl<'s, 't> MakeScope<'s, 't> {
     fn export_variable(&mut self, name: &str) {
         // The layer is the set of assignments that decides: of the command line, of a target, or of the whole Makefile.
         let layer = self.layer_of(name);
-        let is_global = layer.is_some_and(|it| std::ptr::eq(it, &raw const self.make.global));
-        // An included file that the repository lacks can override a global assignment.
-        let may_be_in_missing_file = self.lacks_include && is_global;
-
-        let may_have_other_value = match layer {
-            // Conditions such as `ifeq` are not evaluated, and the environment overrides a value that is set with `?=`.
-            Some(layer) => layer.conditional.contains(name) || layer.defaulted.contains(name),
-            // Without a layer, there is only something to do for a value of an env file that is not exported yet.
-            None => self.state.given.contains(name) || !self.included.contains_key(name),
+        let has_value_to_record = match layer {
+            Some(layer) => {
+                // Conditions such as `ifeq` are not evaluated, and the environment overrides a value from `?=`.
+                let is_uncertain =
+                    layer.conditional.contains(name) || layer.defaulted.contains(name);
+                // An included file that the repository lacks can override a global assignment.
+                let may_be_in_missing_file =
+                    self.lacks_include && std::ptr::eq(layer, &raw const self.make.global);
+                !is_uncertain && !may_be_in_missing_file
+            }
+            // The value comes from an included env file or from the environment. If the variable is already exported,
+            // the state has what is known about it.
+            None => self.included.contains_key(name) && !self.state.given.contains(name),
         };
-        if may_have_other_value || may_be_in_missing_file {
+        if !has_value_to_record {
             self.state.given.insert(name);
             return;
         }
