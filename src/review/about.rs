@@ -37,10 +37,13 @@ pub(crate) fn describe(deploy: &StackDeploy) -> StackDescription {
 fn origin_in_words(deploy: &StackDeploy) -> String {
     match &deploy.source.origin {
         None => "named by the user".to_owned(),
+        // No deploy was found, but a comment on this line of the last stack file may describe one.
         Some(Origin::Look) => match deploy.source.files.last().zip(deploy.source.comment) {
             Some((file, line)) => format!("described in {}:{line}", file.display()),
             None => "looks like a stack".to_owned(),
         },
+        // A deploy command was found. The evidence says whether a script runs it, a document merely shows it, or it
+        // leaves in doubt that this file is deployed.
         Some(Origin::Deployed { path, line }) => match deploy.source.evidence {
             DeployEvidence::Deployed => format!("deployed by {path}:{line}"),
             DeployEvidence::Described => format!("described in {path}:{line}"),

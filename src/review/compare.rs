@@ -96,8 +96,9 @@ pub(crate) fn compare<T>(
         let ReportableChange { outcome, sources, hidden, .. } = change;
         let diff = change.diff();
 
+        // The report prints old values too, so the secrets of both versions are masked. Each entry has no findings, and
+        // only pairs the sources of one version with the secrets that are `hidden` in them.
         let mut secrets = vec![StackDiagnostics { hidden, ..StackDiagnostics::new(sources, &[]) }];
-        // The report prints old values too, so the secrets of both versions are masked.
         if let Some(old) = old.stack() {
             secrets.push(StackDiagnostics {
                 hidden: &old.hidden,

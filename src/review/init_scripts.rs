@@ -80,9 +80,12 @@ fn init_files(spec: &ServiceSpec) -> BTreeMap<&str, Origin<'_>> {
         .collect()
 }
 
-/// Whether a config or a secret certainly has another content than the one that it replaces.
+/// Whether an init script certainly has another content after the deploy. `old` and `new` say what supplies the file.
+///
+/// That is only known if a config replaces a config, or a secret a secret, and both have a hash of their content.
 fn has_other_content(old: &Origin, new: &Origin, diff: &Diff) -> bool {
     let (running, data): (_, Option<&Data>) = match (old, new) {
+        // Swarm never changes the content of an existing config or secret.
         _ if old == new => return false,
         (Origin::Config(old), Origin::Config(new)) => {
             let spec = diff.specs.configs.iter().find(|it| it.name == *new);

@@ -81,9 +81,12 @@ pub(super) fn safe_order<'a>(
     let steps = constraints.steps(&updated);
 
     let mut order = SafeDeployOrder::default();
+    // A *release* is the steps with their commands. `--show steps` prints it, and `--script` writes it to a file.
+    let is_for_script = options.script_swarm.is_some();
+    let wants_release = sections.steps || is_for_script;
+    let wants_timeline = sections.updates;
     // If no spec changes, `updated` can still have services whose variables the deploy sets, as in `app:${TAG}`.
-    // They get an order only if the user asks for steps.
-    let wants_release = sections.steps || options.script_swarm.is_some();
+    // They get an order only if the user asks for a release.
     let has_work = !steps.is_empty() && !diff.is_empty();
     if !wants_release && !has_work {
         return order;
@@ -97,15 +100,15 @@ pub(super) fn safe_order<'a>(
 
     // With `if_needed`, the timeline and the steps appear only if the order matters.
     let shows_both = sections.if_needed && steps.len() > 1;
-    if (sections.updates && !steps.is_empty()) || shows_both {
+    if (wants_timeline && !steps.is_empty()) || shows_both {
         let times = options.simulation.unwrap_or_default().assumptions;
         order.timeline = Some(Timeline { prepared: change.prepared, times });
     }
 
     order.shows_steps = sections.steps || shows_both;
     if wants_release || shows_both {
-        // For a script, the verdict decides whether an error withholds it.
-        let error = new_error(review, options).filter(|_| options.script_swarm.is_none());
+        // A new error withholds the printed steps. For a script, the verdict of the command decides that instead.
+        let error = new_error(review, options).filter(|_| !is_for_script);
         order.release = Some(match error {
             Some(reason) => Release::withheld(review.label(), reason),
             None => Release::of(change, review, &updated, &constraints, options.script_swarm),
@@ -113,8 +116,9 @@ pub(super) fn safe_order<'a>(
     }
     if order.shows_steps {
         order.listings = order.release.as_ref().map_or_default(Release::listing);
-    } else if sections.updates && !diff.specs.facts.is_in_steps {
-        // The user asked for the timeline but not for the steps, so only sum up the order in a sentence.
+    } else if wants_timeline && !diff.specs.facts.is_in_steps {
+        // The user asked for the timeline but not for the steps, so only suggest the order in a sentence. A deploy that
+        // `is_in_steps` follows that order already.
         let known_to_change = true;
         let sentence =
             order_sentence(&steps, &constraints, diff.name, &diff.specs.facts, known_to_change);

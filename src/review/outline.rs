@@ -88,7 +88,10 @@ impl<'a> Outlines<'a> {
     }
 }
 
-/// Returns the last name on a line that is followed by `:` or `=` and starts at or before `at`.
+/// Finds the key that the byte offset `at` belongs to within its `line`, such as `B` for the `2` in `{A: 1, B: 2}` or
+/// in `- B=2`. Returns the key's byte range in the file.
+///
+/// That is the last name that starts at or before `at`, at most [`NEAR`] bytes earlier, and is followed by `:` or `=`.
 fn name_at(source: &Source, line: usize, at: usize) -> Option<Range<usize>> {
     let range = source.line_range(line);
     let text = source.text.get(range.clone())?;

@@ -89,8 +89,8 @@ fn limit(port: &Ports, firewalls: &[&Firewall], cluster: &Cluster) -> Option<Cli
         return None;
     }
 
-    // A port that is still closed gets no limit, since the generated rules are meant to open it. It counts as closed if
-    // it is covered only by a rule that opens all ports to the swarm's own nodes.
+    // A port that is still closed to clients gets no limit, since the generated rules are meant to open it. A rule such
+    // as `{from: cluster, ports: [all]}` says nothing about clients, so a rule must name a network or list the port.
     let is_for_port = |rule: &&Allow| {
         matches!(rule.from.value, Peer::Network(_))
             || rule.ports.iter().any(|it| it.value != Ports::All && it.covers(port))

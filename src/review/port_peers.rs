@@ -13,12 +13,14 @@ pub(crate) struct Peers {
 }
 
 impl Peers {
-    /// Collects the addresses of the nodes. If some have no valid address, returns their names as
-    /// the error.
+    /// Collects the addresses of the nodes, to which firewall rules open the ports of the swarm. If some nodes have no
+    /// valid address, returns their names as the error.
     pub(crate) fn of(cluster: &Cluster) -> Result<Self, Vec<&str>> {
         let mut peers = Self::default();
         let mut without = Vec::new();
         for node in &cluster.nodes {
+            // `to_canonical` reads `::ffff:10.0.0.1` as IPv4. Docker can report `0.0.0.0` for a manager, and rules with
+            // that address would lock it out.
             match node.address.value.parse::<IpAddr>().map(|it| it.to_canonical()) {
                 Ok(IpAddr::V4(it)) if !it.is_unspecified() => peers.v4.push(it),
                 Ok(IpAddr::V6(it)) if !it.is_unspecified() => peers.v6.push(it),

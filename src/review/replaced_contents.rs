@@ -130,7 +130,7 @@ impl ContentComparer<'_> {
     }
 
     /// Compares the content of a new config or secret with that of the one that it replaces, given their names in the
-    /// swarm. Returns `None` if either content is unknown. The caller fills in `service` and `target`.
+    /// swarm. Returns `None` if that cannot be told. The caller fills in `service` and `target`.
     fn compare(&self, object: Object, old_name: &str, new_name: &str) -> Option<ReplacedContent> {
         let Self { inputs, diff, .. } = self;
         let (section, running, data) = if object == Object::Config {

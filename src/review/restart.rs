@@ -127,6 +127,7 @@ impl ReviewedComparison<'_> {
         }
         let update = self.plan.and_then(|it| planned_update(it, &change.name));
         if let Some(stuck) = update.filter(|it| it.never_ends()) {
+            // `below(1)` is the time without a running task. It is `None` if the update ends up with none.
             let goes_down = stuck.course.initial_running > 0 && stuck.below(1).is_none();
             return if goes_down { RestartImpact::GoesDown } else { RestartImpact::Stuck };
         }
@@ -151,13 +152,16 @@ impl ReviewedComparison<'_> {
             None => UpdateForecast::configured(spec, tasks, one_shot, self.entrances()),
         };
 
+        // Traefik reads the port from the service's labels, so it uses a new port for the old tasks too. That spoils an
+        // update which would otherwise lose no requests.
         let old = self.diff.running.service(&change.name);
         if matches!(forecast.effect, UpdateEffect::Seamless | UpdateEffect::Rolling)
             && old.is_some_and(|it| switches_routed_port(&it.spec, spec))
         {
             forecast.effect = UpdateEffect::Loses(Downtime::RoutedPortChanges);
         }
-        // No health check helps against this cause, so it replaces that of a missing one.
+        // A call is *stale* if old tasks still use an address that the deploy changes. No health check helps against
+        // that, so this cause also replaces `Unready`, which blames a missing one.
         let stale = self
             .review
             .stale_calls()

@@ -9,31 +9,35 @@ use swarm_plan_lint::behavior::manual_change::{IMAGE_PATH, has_overwritten};
 use swarm_plan_lint::behavior::revert::{NoRevert, Revert, Reverts};
 use swarm_plan_lint::rules::framework::change::ChangeFacts;
 
-/// Returns the sentences that say how a deploy relates to the last one. A change by hand and a stale job have findings
-/// of their own.
+/// Returns the sentences that say how a deploy relates to what runs: that it undoes the last deploy, or that it
+/// replaces a commit of another branch.
 pub(super) fn sentences(diff: &Diff, facts: &ChangeFacts) -> Vec<String> {
+    // Overwriting a change by hand, as from `docker service update`, undoes no deploy, and has a finding of its own.
     let deployed = facts
         .running
         .reverts
         .all()
         .filter(|(key, _)| !has_overwritten(key, diff, &facts.running.services));
     let reverts: Vec<_> = deployed.collect();
+    // A service is newer than the files, as when an old CI job runs again. That has a finding of its own too.
     let is_stale = facts.running.reverts.barred().any(|(_, reason)| reason.is_stale());
-    // Stopping the writers for a dump is no deploy that starting them would undo.
+    // While a database is moved, its writers are scaled to 0 for the dump. Starting them again undoes no deploy.
     let restarts_writers = !facts.restores.pending.is_empty();
 
+    // A deploy that Docker rejects is not said to undo anything either.
     let undoes =
         revert_sentence(&reverts).filter(|_| diff.succeeds() && !is_stale && !restarts_writers);
     let of_branches = of_other_branches(&facts.running.reverts).into_iter();
     undoes.into_iter().chain(of_branches).chain(of_unmerged_code(diff, facts)).collect()
 }
 
-/// Names each commit of another branch whose image the deploy replaces, although `HEAD` might lack its code.
+/// Warns that the deploy replaces images that are named after a commit of another branch. `HEAD` has the service specs
+/// of that commit, but might lack its code. Returns one sentence for each such commit, with its services.
 fn of_unmerged_code(diff: &Diff, facts: &ChangeFacts) -> Vec<String> {
     let mut by_commit: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-    let released =
+    let image_changes =
         diff.changes().filter(|change| change.fields.iter().any(|it| it.path == IMAGE_PATH));
-    for change in released {
+    for change in image_changes {
         let history = facts.running.services.get(&change.name);
         if let Some((commit, key)) =
             history.and_then(|it| it.unmerged_commit.as_ref()).zip(change.key.as_ref())

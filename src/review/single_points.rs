@@ -37,8 +37,8 @@ pub(crate) fn of(planned: &SwarmPlan) -> Option<SinglePoints> {
             || service.spec.endpoint_spec.iter().any(|it| !it.ports.is_empty())
             || failures.callers_of(index).any(|it| planned.keeps_running(it))
     };
-    // The node of a service that Swarm would not replace can be just the plan's choice. That node is then only
-    // `assumed`.
+    // A service that Swarm would not replace, as with `condition: none`, `stays_down` on whichever node it runs. If the
+    // plan has just `guessed` that node among several, the node is only an `assumed` single point.
     let is_surely_here = |index: &usize| failures.guessed(*index).is_none_or(|it| !it.stays_down);
 
     let mut points = SinglePoints::default();

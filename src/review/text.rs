@@ -16,20 +16,23 @@ pub(crate) fn prose_width(width: usize) -> usize {
     if width == usize::MAX { width } else { width.clamp(MIN_PROSE_WIDTH, MAX_PROSE_WIDTH) }
 }
 
-/// Splits text at spaces. A code span counts as one word, because it can be a command to copy.
+/// Splits text at spaces into the words between which a line may wrap. A code span in backticks counts as one word,
+/// because it can be a command to copy.
 fn words(text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
     let mut words = Vec::new();
     let mut start = 0;
     let mut at = 0;
     while let Some(found) = text[at..].find([' ', '`']) {
         let rest = &text[at + found..];
-        let mark = &rest[..rest.len() - rest.trim_start_matches('`').len()];
-        at += found + mark.len().max(1);
-        if mark.is_empty() {
+        // This is the run of backticks that opens a code span, or is empty if a space was found.
+        let backticks = &rest[..rest.len() - rest.trim_start_matches('`').len()];
+        at += found + backticks.len().max(1);
+        if backticks.is_empty() {
             words.push(&text[start..at]);
             start = at;
-        } else if let Some(end) = text[at..].find(mark) {
-            at += end + mark.len();
+        } else if let Some(end) = text[at..].find(backticks) {
+            // Skip to the end of the span. Backticks that are never closed are ordinary text.
+            at += end + backticks.len();
         }
     }
 

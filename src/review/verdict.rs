@@ -65,7 +65,8 @@ fn explanation(verdict: &Verdict) -> String {
     }
 }
 
-/// Returns the reason that matters most to the author of a change. `failing` has the deploys that fail the command.
+/// Returns why a command fails, if it does. Of several reasons, it picks the one that matters most to the author of a
+/// change. `entries` are all problems, and `failing` has the deploys that fail the command.
 fn reason_to_fail(
     entries: &[Entry],
     failing: &[&Entry],
@@ -76,9 +77,12 @@ fn reason_to_fail(
     let threshold = if is_reached { policy.fail_on } else { None };
 
     match (deploy, threshold) {
+        // A blame of `Past` or more means that the change affects the failing stack. The failure of any other stack
+        // matters less than a finding that reaches `--fail-on`.
         (Some(deploy), _) if deploy.blame >= Blame::Past => Some(FailureReason::Deploy(deploy)),
         (_, Some(level)) => Some(FailureReason::Threshold(level)),
         (Some(deploy), None) => Some(FailureReason::Deploy(deploy)),
+        // An objection is a reason besides problems, such as a difference with `diff --exit-code`.
         (None, None) => policy.objection.map(FailureReason::Objection),
     }
 }

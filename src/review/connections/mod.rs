@@ -270,9 +270,8 @@ const PROXIES: [Router; 2] = [
 impl Router {
     /// Returns the public routes of this kind of proxy, Traefik or Caddy, that an outage in the stack `own` can affect.
     ///
-    /// These are the routes to its services, and to the `callers` in other stacks that connect to them. If `own` runs
-    /// the only such proxy, the routes to all other stacks depend on it too. Those for which `has_own_table` holds are
-    /// then skipped, because the report collects their routes separately.
+    /// `callers` are the services of other stacks that connect to it. `has_own_table` says whether the report collects
+    /// the routes of another stack separately.
     fn routes(
         &self,
         own: &CallingStack,
@@ -280,6 +279,7 @@ impl Router {
         has_own_table: &dyn Fn(&str) -> bool,
     ) -> Vec<ShownRoute> {
         let neighbors = own.stack.neighborhood();
+        // `targets` has the services whose routes count, each with the name of its stack.
         let mut targets: Vec<_> = own.stack.services.iter().map(|it| (own.name, it)).collect();
 
         // The proxy is named only if the swarm has exactly one. Two from other stacks are enough to tell.
@@ -293,11 +293,13 @@ impl Router {
         let runs_only_proxy = runs_proxy && proxy.is_some();
         let behind_proxy = runs_only_proxy.then(|| neighbors.all());
         if let Some(behind_proxy) = &behind_proxy {
+            // This stack runs the only proxy, so the routes to all other stacks depend on it too.
             let stacks = behind_proxy.0.iter().map(|neighbor| &neighbor.stack);
             for stack in stacks.filter(|stack| !has_own_table(&stack.name)) {
                 targets.extend(stack.services.iter().map(|it| (stack.name.as_str(), &it.service)));
             }
         } else {
+            // Otherwise, an outage here reaches the routes of other stacks only through its callers.
             for caller in callers {
                 targets
                     .extend(caller.find(own.stack).map(|service| (caller.stack.as_str(), service)));

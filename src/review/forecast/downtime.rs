@@ -146,18 +146,20 @@ pub(crate) fn downtime_of(
     // `all` and `some` are the milliseconds in which every request fails, and in which at least some do.
     let Some(Outage { all, some }) = entrance.outage(update, plan.assumptions) else {
         // The outage outlasts the update, so its timeline does not matter: a proxy keeps the old addresses, or a
-        // port in host mode moves to another node. `false` leaves out the case that all tasks stop at once.
-        return Downtime::without_simulation(service.spec, &entrance, false);
+        // port in host mode moves to another node. Name that cause, even if all tasks also stop at once.
+        let stops_all = false;
+        return Downtime::without_simulation(service.spec, &entrance, stops_all);
     };
     if some == 0 {
         // No request is known to fail, but a service without a running task is still down. `below(1)` is that time.
         return (course.min_running == 0).then(|| Downtime::Whole(update.below(1)));
     }
 
-    // The service counts as down if all requests fail for a while. A service with several tasks, of which one
-    // always runs, is exempt, because "down" would contradict the number of running tasks in the report.
     let keeps_task = course.min_running > 0;
-    let is_down = all > 0 && !(keeps_task && course.initial_running > 1);
+    let keeps_one_of_several = keeps_task && course.initial_running > 1;
+    // The service counts as down if all requests fail for a while. If one of several tasks always runs, "down" would
+    // contradict the number of running tasks in the report.
+    let is_down = all > 0 && !keeps_one_of_several;
     // Whether Traefik keeps sending requests to a task that has been told to stop.
     let lags = entrance.lag().is_some();
     // The first two arms name a specific cause. The others only tell a whole outage from a partial one.

@@ -175,11 +175,15 @@ impl UpdateForecast {
             UpdateEffect::Reruns(OneShot::Repeats) => "reruns whenever it exits",
             UpdateEffect::Reruns(OneShot::Scheduled) => "runs on a schedule",
             UpdateEffect::Seamless => "no downtime",
+            // `Rolling` means that some tasks always run, but a new one might get requests before it is ready. With
+            // stop-first, say how many stay up, as in `2 of 3 stay up`.
             UpdateEffect::Rolling if !self.starts_first => return self.tasks_that_stay(),
+            // The image may have a health check, but is not known.
             UpdateEffect::Rolling if self.has_health_check.is_none() => {
                 "no downtime if health-checked"
             }
             UpdateEffect::Rolling => "no downtime if it starts instantly",
+            // With several batches, the other replicas still answer, so only some requests fail.
             UpdateEffect::Loses(Downtime::Unready) if self.is_one_batch() => {
                 "requests fail: no health check"
             }
@@ -221,7 +225,8 @@ impl UpdateForecast {
         let duration = match self.length {
             // A single task is described by its order alone.
             _ if self.is_single_task() => None,
-            // Without the order before it, a bare duration would read as the downtime.
+            // With a `usual` method, the order may be left out, and a bare duration would then read as the downtime. A
+            // slow update gets the verb too. Any other goes without it, to keep the row short.
             UpdateLength::Simulated(length) if self.is_slow() || usual.is_some() => {
                 Some(format!("takes {}", format_duration(length)))
             }

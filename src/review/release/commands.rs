@@ -43,8 +43,8 @@ impl<'a> CommandWriter<'a> {
         let needs_host_variable = !has_option
             && has_private_host
             && script_swarm.is_some_and(|it| it.remote_host().is_some());
-        // The deploy's `sudo` is for the local socket. If the user reaches the swarm in another way, `sudo` would lose
-        // their own contexts and keys.
+        // The deploy's `sudo` is for the local socket. If this run reads the swarm through `--host` or `--context`, or
+        // a script goes to a remote one, `sudo` would lose the user's own contexts and keys.
         let has_own_access = (selected.is_read && has_option)
             || script_swarm.is_some_and(SwarmSelection::may_be_remote);
         Self {

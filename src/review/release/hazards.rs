@@ -108,7 +108,10 @@ fn member_that_stays_down(diff: &Diff, dependencies: &Dependencies) -> Option<St
     })
 }
 
-/// Finds a new service on the volume of one that has left the file, and that the deploy does not remove.
+/// Returns a reason to print no steps if a new service would write to the storage of an old one that keeps running.
+///
+/// For example, after `db` is renamed to `postgres`, a deploy without `--prune` leaves `db` running, and both use the
+/// same volume. `diff.left` has such objects, which are in the swarm but not in the stack file.
 fn second_writer(diff: &Diff) -> Option<String> {
     let created = services(diff).filter(|it| it.outcome == Outcome::Create);
     let created: Vec<&ServiceSpec> =

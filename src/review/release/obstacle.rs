@@ -90,7 +90,8 @@ fn variable_out_of_reach(variables: &StepVariables) -> Option<String> {
     Some(format!("it would contain the value of {name} in the settings; move that to an env file"))
 }
 
-/// Returns what the deploy does that the steps cannot.
+/// Returns what the repository's deploy script does that the commands of a release could not repeat, as the end of a
+/// sentence such as "deploy.sh prepares its files". Returns `None` if there is no such thing.
 fn unrepeatable_action(facts: ReleaseFacts) -> Option<&'static str> {
     let (deploy, stack) = (&facts.inputs.deploy, &facts.change.prepared.stack);
     let method = &deploy.source.method;

@@ -70,13 +70,14 @@ pub(super) fn in_order<'a>(
     facts: ReleaseFacts<'a>,
 ) -> Vec<Step<'a>> {
     let diff = facts.diff;
+    // Maps the name of a service in the swarm, such as `shop_db`, to its key in the stack file.
     let keys: FxHashMap<&str, &str> =
         diff.specs.services.iter().map(|(key, it)| (&*it.name, &**key)).collect();
     let Restores { pending, abandoned } = facts.restores();
-    let is_restored = |name: &str| pending.iter().any(|it| it.database == name);
+    let awaits_restore = |name: &str| pending.iter().any(|it| it.database == name);
     // A service also gets a step if its tag may have moved. A database that awaits its restore is exempt, because a new
     // lookup of its tag could restart it in the middle of that.
-    let moving = with_moving_tags(facts).filter(|it| !is_restored(it));
+    let moving = with_moving_tags(facts).filter(|it| !awaits_restore(it));
     let mut released: BTreeSet<&str> = updated.iter().copied().chain(moving).collect();
     // If only secrets or configs change, some service has to be deployed to send them.
     if released.is_empty() {
@@ -97,11 +98,11 @@ pub(super) fn in_order<'a>(
         steps
     };
 
-    // The services that need such a database come after its restore, but the database itself is deployed before.
+    // The services that need a database come after its restore, but the database itself is deployed before.
     let (held_back, free): (BTreeSet<&str>, _) = released.iter().copied().partition(|name| {
-        !is_restored(name) && pending.iter().any(|it| waits_for(name, it, order))
+        !awaits_restore(name) && pending.iter().any(|it| waits_for(name, it, order))
     });
-    // The lock of another stack stops this release only if it holds something back.
+    // The release waits for each restore in this stack, and for one in another stack only if it holds a service back.
     let awaited = pending.iter().filter(|restore| {
         keys.contains_key(&*restore.database)
             || held_back.iter().any(|it| waits_for(it, restore, order))
@@ -116,6 +117,7 @@ pub(super) fn in_order<'a>(
     if !pruned.is_empty() {
         steps.push(Step::Remove { specs: pruned, is_for_heir: false, seconds: None });
     }
+    // With `--with-registry-auth`, the services that no step has deployed need the current login too.
     let with_old_logins = with_old_logins(&released, facts);
     if !with_old_logins.is_empty() {
         steps.push(Step::RenewLogins(with_old_logins));
@@ -166,11 +168,13 @@ fn with_old_logins<'a>(released: &BTreeSet<&str>, facts: ReleaseFacts<'a>) -> Ve
         return Vec::new();
     }
 
-    // Any update runs a job again, resumes a paused update, and erases the record of a rollback.
+    // Renewing a login updates the service. Leave it alone if that would run a job again, resume a paused update, or
+    // erase the record of a rollback.
     let is_settled = |service: &RunningService| {
         !service.spec.mode.is_job()
             && matches!(service.update, UpdateState::None | UpdateState::Completed)
     };
+    // A released service gets the login with its deploy, and Docker's official images are public.
     let needs_login = |spec: &ServiceSpec| {
         !released.contains(&*spec.name)
             && !is_official(image_repository_name(&spec.task_template.container_spec.image))

@@ -17,7 +17,7 @@ const MAY_BE_COPIED: &str = "A volume that already has the data needs no restore
 /// *writers*, the replicated services that call them, have to stop first.
 pub(super) fn for_dump(
     restores: &[&Restore],
-    writer: &CommandWriter,
+    command_writer: &CommandWriter,
     facts: ReleaseFacts,
 ) -> ReleaseStep {
     let databases =
@@ -28,8 +28,8 @@ pub(super) fn for_dump(
 
     let mut instructions = Vec::new();
     if !scaled.is_empty() {
-        let stop = writer.scale(scaled.iter().map(|it| (&*it.name, 0)));
-        let undo = writer.scale(scaled.iter().map(|it| (&*it.name, it.replicas)));
+        let stop = command_writer.scale(scaled.iter().map(|it| (&*it.name, 0)));
+        let undo = command_writer.scale(scaled.iter().map(|it| (&*it.name, it.replicas)));
         instructions.push(with_commands("To stop the writers, run:", vec![stop]));
         instructions.push(with_commands("To undo that, run:", vec![undo]));
     }
@@ -50,7 +50,7 @@ pub(super) fn for_dump(
 /// for that.
 pub(super) fn for_restore(
     restores: &[&Restore],
-    writer: &CommandWriter,
+    command_writer: &CommandWriter,
     facts: ReleaseFacts,
 ) -> ReleaseStep {
     let places: Vec<_> = restores
@@ -61,7 +61,7 @@ pub(super) fn for_restore(
     let mut instructions = vec![MAY_BE_COPIED.to_owned().into()];
     // A lock is a config that holds back the callers of a database. The steps create one only for a real swarm.
     if facts.diff.running.is_real_swarm() {
-        let removals = restores.iter().map(|it| writer.unlock(&it.database)).collect();
+        let removals = restores.iter().map(|it| command_writer.unlock(&it.database)).collect();
         instructions.push(with_commands("After the restore, remove the lock:", removals));
     }
     // The callers that write to the database were scaled to 0 for the dump. The later steps start only those of this

@@ -93,7 +93,8 @@ fn with_merge_bases(root: &Path, tips: &[&str]) -> String {
     pairs
 }
 
-/// Compares the `pairs` of [`with_merge_bases`], and returns the files that can be stacks.
+/// Returns the old and the new blob of each YAML file, and of each of the `stack_files`, that some branches add, modify
+/// or rename. `pairs` has a line for each branch, with the hashes of its tip and of its merge base.
 fn edited_blobs(root: &Path, pairs: &str, stack_files: &[&str]) -> Vec<EditedBlob> {
     // Git refuses a path outside the repository.
     let inside =

@@ -14,7 +14,8 @@ pub enum Kind {
     Compose,
 }
 
-/// Classifies a file by its name. Returns `None` if it is not named like a stack file.
+/// Tells whether a file is named like a stack file, such as `shop.stack.yml`, or like a Compose file, such as
+/// `compose.prod.yaml`, which may be a stack too. Returns `None` for any other name.
 pub fn kind_of(name: &OsStr) -> Option<Kind> {
     let name = name.to_str()?;
     let stem = name.strip_suffix(".yml").or_else(|| name.strip_suffix(".yaml"))?;

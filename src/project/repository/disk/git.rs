@@ -220,7 +220,10 @@ fn answer_of(git: &mut Command) -> Option<String> {
 ///
 /// If it fails. The message is Git's reason, on one line.
 pub fn run(root: &Path, args: &[&str]) -> Result<(), String> {
+    const MAX_REASONS: usize = 3;
+
     let mut git = command(root);
+    // The errors are searched for English words below. `git fetch` must fail instead of asking for a password.
     git.args(args).env("LC_ALL", "C").env("GIT_TERMINAL_PROMPT", "0").stderr(Stdio::piped());
     let output =
         git_process::output(&mut git).map_err(|error| format!("cannot run git: {error}"))?;
@@ -238,7 +241,8 @@ pub fn run(root: &Path, args: &[&str]) -> Result<(), String> {
         return Err(format!("another user owns the repository; if you trust it, run `{remedy}`"));
     }
 
-    let lines = errors.lines().take_while(|it| !it.is_empty()).take(3);
+    // The reasons are the lines of the first paragraph. What follows is general advice.
+    let lines = errors.lines().take_while(|it| !it.is_empty()).take(MAX_REASONS);
     let reasons: Vec<_> =
         lines.map(|it| it.trim_start_matches("fatal: ").trim_end_matches('.')).collect();
     Err(reasons.join("; "))

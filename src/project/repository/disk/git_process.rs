@@ -6,7 +6,7 @@ use std::thread::{self, JoinHandle};
 
 use log::{Level, debug, log_enabled};
 
-/// Like [`Command::output`].
+/// Runs Git like [`Command::output`]. If the debug log is on, it also logs the command, its status and its errors.
 pub(super) fn output(git: &mut Command) -> io::Result<Output> {
     if !log_enabled!(Level::Debug) {
         return git.output();

@@ -129,6 +129,7 @@ pub(crate) fn commits_changing(
     files: &[PathBuf],
     most: usize,
 ) -> Option<Vec<CommitLabel>> {
+    // `^HEAD` leaves out `HEAD` and its ancestors. `--reflog` adds the commits that a branch has been moved back from.
     let command = match range {
         CommitRange::Ancestors => format!("{LOG_OF_LABELS} HEAD"),
         CommitRange::Descendants => {
@@ -420,8 +421,10 @@ pub fn why_unknown(root: &Path, name: &str) -> String {
     }
 }
 
-/// Returns a message if Git cannot use the repository at all. `start` introduces an error that has no advice.
-pub fn why_unusable(root: &Path, start: &str) -> Option<String> {
+/// Returns a message if Git cannot use the repository at all, as when Git is not installed or another user owns it.
+///
+/// For a cause without a message of its own, the result is the `introduction`, followed by Git's reason.
+pub fn why_unusable(root: &Path, introduction: &str) -> Option<String> {
     let mut probe = command(root);
     probe.args(["rev-parse", "--git-dir"]).env("LC_ALL", "C").stderr(Stdio::piped());
     let output = match git_process::output(&mut probe) {
@@ -441,5 +444,5 @@ pub fn why_unusable(root: &Path, start: &str) -> Option<String> {
     }
 
     let reason = error.lines().next().unwrap_or_default().trim_start_matches("fatal: ");
-    Some(format!("{start}: {reason}"))
+    Some(format!("{introduction}: {reason}"))
 }

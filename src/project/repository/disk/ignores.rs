@@ -94,6 +94,7 @@ pub(super) fn retain_ignored(directory: &Path, paths: &mut Vec<String>) {
 /// Both sides of a comparison use the same lists. Otherwise, a hidden deploy script would look deleted.
 pub(crate) fn remove_hidden(directory: &Path, paths: &mut Vec<String>) {
     let top = absolute(directory).map_or_default(|it| normalize_path(&it));
+    // Most repositories have no `.ignore`, so skip the matching unless one is in, above or below the directory.
     let has_list = top.ancestors().any(|it| it.join(".ignore").exists())
         || paths.iter().any(|it| it.ends_with("/.ignore"));
     if !has_list {
@@ -104,8 +105,10 @@ pub(crate) fn remove_hidden(directory: &Path, paths: &mut Vec<String>) {
     let is_hidden = |entry: &str, is_directory: bool| {
         let path = top.join(entry);
         let lists = path.parent().map_or_default(|it| cache.lists(it));
+        // `own` has the `.ignore` files, nearest first. The first with a matching pattern decides.
         lists.own.iter().find_map(|it| verdict(&it.matched(&path, is_directory))).unwrap_or(false)
     };
+    // A file is also hidden if one of the directories on its path is.
     paths.retain(|path| {
         !path.match_indices('/').any(|(end, _)| is_hidden(&path[..end], true))
             && !is_hidden(path, false)

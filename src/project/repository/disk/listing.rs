@@ -256,18 +256,20 @@ fn find_renames(root: &Path, command: &[String]) -> OldPaths {
 }
 
 impl TreeChanges {
-    /// Runs a `command` of Git that compares two trees, such as `diff-tree OLD NEW`.
+    /// Returns the changes between two trees, according to a `command` of Git such as `diff-tree OLD NEW`. The result
+    /// is empty if Git fails.
     pub(super) fn of_git(root: &Path, command: &[&str]) -> Self {
         const LISTS: [&str; 4] =
             [".git/info/exclude", ".git/info/attributes", ".gitattributes", ".gitignore"];
 
-        // Git would wait forever for a named pipe.
+        // Git may read these files, and would wait forever if one is a named pipe.
         if LISTS.iter().any(|list| root.join(list).metadata().is_ok_and(|it| !it.is_file())) {
             return Self::default();
         }
 
         let output = compare(root, command, &["--no-renames"]);
         let changes = output.and_then(|it| Self::parse(&it)).unwrap_or_default();
+        // The search for renames is slow, so keep the command, and run that search only on first use.
         let renames = Renames::InGit {
             root: root.to_owned(),
             command: command.iter().map(|it| (*it).to_owned()).collect(),

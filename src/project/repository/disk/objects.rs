@@ -198,12 +198,13 @@ impl GitObjects {
         files.any(|file| self.root.join(file).metadata().is_ok_and(|it| !it.is_file()))
     }
 
-    /// Asks for the attributes of a path from the root. Fails if Git cannot be run.
+    /// Returns how a checkout changes the file at `path`, which is relative to the root: by a filter such as
+    /// `git-crypt`, or by other line endings. Its Git attributes decide that. Fails if Git cannot be run.
     pub(super) fn conversion(&self, path: &str) -> io::Result<CheckoutConversion> {
         if let Some(known) = locked(&self.conversions).get(path) {
             return Ok(*known);
         }
-        // Git would wait forever for a named pipe.
+        // Git would wait forever if a `.gitattributes` on the way to the file is a named pipe.
         if self.has_irregular_attribute_file(path) {
             return Ok(CheckoutConversion { is_unknown: true, ..CheckoutConversion::default() });
         }

@@ -406,7 +406,7 @@ impl Revision {
     /// tree, Git compares the index in its place, so unstaged edits are left out.
     pub fn staged(&self) -> &TreeChanges {
         self.staged.get_or_init(|| {
-            // A shown tree is the one that is checked in place of the work tree, as in a hook. Its base is `HEAD`.
+            // A *shown* tree is checked in place of the work tree, as in a hook. It is compared with `HEAD` instead.
             if self.is_shown {
                 return self.since("HEAD");
             }
@@ -516,14 +516,16 @@ impl Revision {
         self.objects.has_lacked.load(Ordering::Relaxed) || self.objects.failure().is_some()
     }
 
-    /// Returns the error for something that the tree has, and that Git cannot give.
+    /// Returns the error for a part of this revision that Git fails to read. `what` names it, and is a file's path or
+    /// "the list of files". The failure is also recorded, for [`Self::has_met_failure`].
     pub fn lacks(&self, what: &str) -> io::Error {
         self.objects.has_lacked.store(true, Ordering::Relaxed);
         let tree = self.commit().map_or("the index".to_owned(), |hash| format!("{hash:.8}"));
         let failure = self.objects.failure();
         let reason = failure.as_ref().map_or_default(|it| format!(": {it}"));
 
-        // Git calls the remote of a partial clone its "promisor remote".
+        // A partial clone fetches the files of a commit on demand, from what Git calls its "promisor remote". That can
+        // be the cause, unless Git has named another.
         let may_be_partial_clone =
             self.commit().is_some() && failure.is_none_or(|it| it.contains("promisor"));
         let hint = if may_be_partial_clone {

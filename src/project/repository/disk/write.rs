@@ -16,8 +16,9 @@ use crate::repository::disk::{Disk, boundary};
 
 /// Replaces the text of a file, and keeps its mode, owner and encoding. A link stays a link.
 ///
-/// Fails if the file no longer contains `read`, or is read-only.
-pub fn replace(path: &Path, read: &str, text: &str) -> io::Result<()> {
+/// Fails if the file is read-only, or if its text is not the `old_text` that the caller has read, so that no edit by
+/// somebody else is overwritten.
+pub fn replace(path: &Path, old_text: &str, text: &str) -> io::Result<()> {
     let path = fs::canonicalize(path)?;
     let metadata = fs::metadata(&path)?;
     if !metadata.is_file() {
@@ -29,10 +30,11 @@ pub fn replace(path: &Path, read: &str, text: &str) -> io::Result<()> {
 
     let before = Disk.read(&path)?;
     let bytes = encode(text, &before);
-    if FileKind::Stack.decode(&before).ok().as_deref() != Some(read) {
+    if FileKind::Stack.decode(&before).ok().as_deref() != Some(old_text) {
         return Err(changed_meanwhile());
     }
 
+    // The temporary file is private until it gets the owner and the mode of the original.
     atomically(&path, &bytes, Readers::Owner, |file| {
         keep_owner(&metadata, file.path())?;
         file.as_file().set_permissions(metadata.permissions())?;

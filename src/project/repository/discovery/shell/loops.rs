@@ -60,8 +60,9 @@ impl ShellInterpreter<'_, '_> {
                 state.set(name, value);
             }
 
-            // An unknown value stands for a list that could not be read. Deploys in the body are marked, because
-            // the real list may not include every file that their paths match.
+            // In `for s in $STACKS`, one unknown value stands for a list that could not be read. Deploys in the body
+            // are marked, because the real list may not include every file that `"$s.yml"` matches. That doubt does
+            // not apply to `$DIR/web.yml` or to a glob, which say which file names are meant.
             let is_unread = placeholder::settled(path::name(value)).is_none() && !has_glob(value);
             self.facts.unread_loops += usize::from(is_unread);
             states = self.run_commands(states, body);

@@ -120,6 +120,7 @@ impl ShellInterpreter<'_, '_> {
         let Some(&name) = operands.last() else { return };
         // A further operand can be a variable with any options, as in `docker network create $OPTIONS proxy`.
         let is_name_only_operand = operands.len() == 1;
+        // A network spans the swarm with `--driver overlay`, or with any driver and `--scope swarm`.
         let kinds = options(arguments, &["-d", "--driver", "--scope"]);
         let is_overlay = kinds.iter().any(|it| it == "overlay");
         let spans_swarm = is_overlay || kinds.iter().any(|it| it == "swarm");
@@ -129,7 +130,7 @@ impl ShellInterpreter<'_, '_> {
             self.facts.create(state, Object::Network, name);
         }
 
-        // The rest records the settings of the network. Those in documentation are only examples.
+        // The rest records the settings of the network, which needs its name. Those in documentation are only examples.
         if self.facts.is_example {
             return;
         }
@@ -155,6 +156,7 @@ impl ShellInterpreter<'_, '_> {
         let network = ScriptedNetwork {
             name: name.into_owned(),
             location,
+            // It exists on one node only, as a bridge does. Without `kinds`, the default driver is `bridge`.
             is_local: is_name_only_operand
                 && kinds.iter().all(|it| LOCAL_KINDS.contains(&it.as_str())),
             subnets: subnets.flat_map(|it| it.split(',')).map(str::to_owned).collect(),

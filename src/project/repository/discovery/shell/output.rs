@@ -144,8 +144,8 @@ impl ProgramOutput {
         self.add_separately(more);
     }
 
-    /// Merges `more` into this output, without recording that its first file continues the text of the last one here.
-    /// That fits a program that parses each input by itself, as `docker stack config -c a.yml -c b.yml` does.
+    /// Adds `more` as a separate input of the same program, as for `docker stack config -c a.yml -c b.yml`, which
+    /// parses each file by itself. In contrast, [`Self::add`] records that the files form one text, as after `cat`.
     pub(super) fn add_separately(&mut self, more: Self) {
         if self.is_empty() {
             *self = more;

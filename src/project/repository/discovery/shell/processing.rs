@@ -51,28 +51,16 @@ impl OutputProcessing {
     ///
     /// For `docker compose config | sed … | docker stack deploy -c -`, the result has Compose as its tool, and what
     /// `sed` does to that output. `edits` are the commands of all scripts that edit a file, such as `sed -i`.
-    ///
-    /// Without Compose, it only sets `interpolates_twice`. `docker stack config` replaces the variables, and a deploy
-    /// of its output does so again, which affects each `$` that is left. `is_interpolated` means that the input is such
-    /// output.
     pub(in crate::repository::discovery) fn apply(
         &self,
         method: &DeployMethod,
         edits: &[FileEdit],
     ) -> DeployMethod {
         let Some(mut pipeline) = self.compose.as_deref().cloned() else {
-            // A script can prevent that by escaping the dollar signs again, as `sed 's/\$/$$/g'` does. To avoid a false
-            // report, any filter or edit with a `$` in it is assumed to do so, whichever file it edits.
-            let is_escaped = self
-                .filters
-                .iter()
-                .chain(edits.iter().map(|it| &it.words))
-                .flatten()
-                .any(|it| it.contains('$'));
-            return DeployMethod {
-                interpolates_twice: self.is_interpolated && !is_escaped,
-                ..method.clone()
-            };
+            // Without Compose, the input may come from `docker stack config`, which has replaced its variables
+            // (`is_interpolated`). The deploy then does so again, which affects each `$` that is left.
+            let interpolates_twice = self.is_interpolated && !self.may_escape_dollar_signs(edits);
+            return DeployMethod { interpolates_twice, ..method.clone() };
         };
 
         // `saved_as` has the names of the files to which the output was written, as with `> out.yml`. An edit of such a
@@ -96,5 +84,12 @@ impl OutputProcessing {
         // A tool such as Portainer stays. Only plain Docker, or an unknown tool, is replaced by Compose.
         let tool = method.tool.filter(|it| *it != Tool::Docker).or(Some(Tool::ComposeConfig));
         DeployMethod { tool, pipeline: Some(pipeline), ..method.clone() }
+    }
+
+    /// Whether a script may protect the dollar signs in this output from a second interpolation, as `sed 's/\$/$$/g'`
+    /// does. To avoid a false report, any filter or edit with a `$` in it is assumed to do so, whichever file it edits.
+    fn may_escape_dollar_signs(&self, edits: &[FileEdit]) -> bool {
+        let commands = self.filters.iter().chain(edits.iter().map(|it| &it.words));
+        commands.flatten().any(|word| word.contains('$'))
     }
 }

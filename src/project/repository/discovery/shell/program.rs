@@ -127,24 +127,23 @@ impl ShellInterpreter<'_, '_> {
         let mut end_states = self.expand_and_run(start_states, command);
         self.captures -= usize::from(output_file.is_some());
 
-        // What is undone depends on where the command ran. A function, a sourced file or `eval` runs in this shell, and
-        // can set other variables for good, so just the `assignments` are undone. Any other command gets the whole old
-        // environment back, if it had assignments or an `env` prefix, which makes `command` shorter than `words`.
         let is_in_shell = matches!(words[0].as_str(), "." | "source" | "eval")
             || self.functions.contains_key(&words[0]);
-        let has_own_environment = !assignments.is_empty() || command.len() < words.len();
+        let has_env_prefix = command.len() < words.len();
+        let has_own_environment = !assignments.is_empty() || has_env_prefix;
         for outcome in &mut end_states {
             // Put the earlier output back. `deliver` writes that of this command to `output_file`, or else adds it, if
             // a pipe or a substitution receives it.
             let printed = std::mem::replace(&mut outcome.output, outer_output.clone()).take();
             self.deliver(outcome, printed, output_file);
             if is_in_shell {
+                // A function, a sourced file or `eval` can set other variables for good, so undo just the assignments.
                 for (name, _) in assignments.iter().filter_map(|it| it.split_once('=')) {
                     outcome.restore_variable(name, state);
                 }
             } else if has_own_environment {
                 // The directory of `env -C` is for its command alone.
-                if command.len() < words.len() {
+                if has_env_prefix {
                     outcome.folders = state.folders.clone();
                 }
                 outcome.restore_environment(state);

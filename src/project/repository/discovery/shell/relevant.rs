@@ -36,6 +36,7 @@ impl VariableMentions {
     pub(super) fn of(text: &str) -> Self {
         static MARK: LazyLock<Option<AhoCorasick>> =
             LazyLock::new(|| AhoCorasick::new(MARKS.into_iter().chain(renderers())).ok());
+        // Without the searcher, every line counts, so that no variable is missed.
         let has_mark = |line: &str| MARK.as_ref().is_none_or(|it| it.is_match(line));
 
         let mut found = Self::default();

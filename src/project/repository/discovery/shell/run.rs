@@ -179,7 +179,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
 
             let mut seen = FxHashSet::default();
             let starts = final_states.iter().enumerate().filter(|&(index, state)| {
-                seen.insert((&state.choices, &state.env_files)) || index < MAX_START_STATES
+                let is_another_deploy = seen.insert((&state.choices, &state.env_files));
+                is_another_deploy || index < MAX_START_STATES
             });
             let mut start_states: Vec<_> = starts.map(|(_, state)| state.clone()).collect();
             for state in &mut start_states {
@@ -253,15 +254,15 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
     /// Runs one command in each state. A state that skips commands, as after `exit`, is passed on unchanged, and so is
     /// every state once the budget is spent.
     fn run_in_each(&mut self, states: Vec<ShellState>, command: &ShellCommand) -> Vec<ShellState> {
-        // The budget also pays for `distinct`, which later compares each state with the others. States with different
-        // `choices`, such as different env files, are told apart at once, so only the average group of equal ones
-        // counts.
+        // After the command, states are compared to merge equal ones, and the budget pays for that here. Only states
+        // with the same `choices`, such as the same env file, have their variables compared, so estimate how many such
+        // peers each has.
         let group_count = states.chunk_by(|one, other| one.choices == other.choices).count();
-        let other_states = (states.len() / group_count.max(1)).saturating_sub(1);
+        let peer_count = (states.len() / group_count.max(1)).saturating_sub(1);
         let mut next = Vec::new();
         for state in states {
-            let entries = state.variables.len() + state.given.len() + state.literals.len();
-            let has_budget = self.facts.budget.spend(other_states * entries);
+            let variable_count = state.variables.len() + state.given.len() + state.literals.len();
+            let has_budget = self.facts.budget.spend(peer_count * variable_count);
             if !has_budget || state.flow != ShellFlow::On {
                 next.push(state);
                 continue;
@@ -349,23 +350,24 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         states
     }
 
-    /// Applies input redirections to the state, and returns it with the path of the output file, if
-    /// any.
+    /// Applies the redirections of a command. `< FILE` or a here-document becomes the input of the returned state. The
+    /// target of the last `>` or `>>` is returned beside it, for [`Self::deliver`] to write after the command.
     pub(super) fn redirected(
         &mut self,
         mut state: ShellState,
         redirects: &[Redirect],
     ) -> (ShellState, Option<String>) {
-        let mut made = None;
+        let mut output_file = None;
         for redirect in redirects {
             match redirect {
                 Redirect::From(word) => state.input = self.input_from(&mut state, word).into(),
                 Redirect::To(word) => {
                     let file = self.string(&mut state, word);
+                    // `>` replaces the content, even if an earlier command has appended to the file.
                     self.facts.opened_for_appending.remove(&file);
-                    made = Some(file);
+                    output_file = Some(file);
                 }
-                Redirect::Append(word) => made = Some(self.append_target(&mut state, word)),
+                Redirect::Append(word) => output_file = Some(self.append_target(&mut state, word)),
                 Redirect::Other => {}
                 Redirect::Here { text, .. } => {
                     self.facts.budget.spend(text.len());
@@ -375,7 +377,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                 }
             }
         }
-        (state, made)
+        (state, output_file)
     }
 
     /// Returns the input that `< word` gives a command.
@@ -401,16 +403,19 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         "/dev/null".to_owned()
     }
 
-    /// Records a command's output as the file `made`, or else appends it to the state's output.
+    /// Sends what a command has `printed` to its destination: the `output_file` of its `>` or `>>`, or else the state's
+    /// output, from which a pipe or a `$(…)` takes it.
     pub(super) fn deliver(
         &mut self,
         state: &mut ShellState,
         printed: ProgramOutput,
-        made: Option<&str>,
+        output_file: Option<&str>,
     ) {
-        match made {
+        match output_file {
             Some(path) => {
                 let printed = self.content_after_write(state, path, printed);
+                // In `some-tool > stack.yml`, neither a YAML source nor a known filter explains the new content. An
+                // *unknown step* records that, and makes errors in the file uncertain.
                 let filter = printed.processing.filters.last();
                 let may_be_yaml =
                     |file: &str| path::mentions_yaml(file) || !placeholder::is_known(file);
@@ -418,13 +423,14 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                     && !filter.is_some_and(|it| is_understood(it))
                     && !printed.sources.iter().any(|it| may_be_yaml(&it.path));
                 if is_unexplained_yaml {
+                    // The step is named after the last program, or after the redirection if none is known.
                     let program = filter.and_then(|it| it.first());
                     self.facts.unknown_step(state, program.map_or(">", |it| it), path);
                 }
                 self.facts.wrote(self.place, state, path, printed);
             }
             None if self.captures > 0 => state.output.add(printed),
-            // Messages would keep states apart that are otherwise the same.
+            // The output goes to the terminal. Storing it would keep states apart that are otherwise the same.
             None => {}
         }
     }
@@ -484,11 +490,12 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
             // The condition is a list of commands too, and can itself be a deploy.
             let taken =
                 if condition.is_empty() { taken } else { self.run_commands(taken, condition) };
-            let source_count = taken.first().map_or(0, |it| it.output.sources.len());
+            let files_printed_before = taken.first().map_or(0, |it| it.output.sources.len());
             let mut end_states = self.run_commands(taken, body);
-            // The `b` of `a || b` is an arm without a condition.
+            // The `b` of `a || b` is an arm without a condition. In `cat a.yml || cat b.yml`, the second file is a
+            // fallback for the first, so the two must not be read as one text.
             if condition.is_empty() {
-                separate_fallback(&mut end_states, source_count);
+                separate_fallback(&mut end_states, files_printed_before);
             }
             end_states_by_arm.push(end_states);
 
@@ -592,7 +599,8 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         distinct_arms(end_states)
     }
 
-    /// Runs a function of the script.
+    /// Interprets a call of the script's function `name`, and returns a state for each path through it. A call that is
+    /// nested too deeply, as in an endless recursion, is skipped.
     pub(super) fn call(
         &mut self,
         state: ShellState,
@@ -604,22 +612,26 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
         }
         let Some(body) = self.functions.get(name).cloned() else { return vec![state] };
 
-        let is_first = !self.called.contains(name) && self.called.insert(name.to_owned());
-        if !self.is_quiet_function(&body) {
-            let earlier_deploys = self.facts.deploys.len();
-            let states = self.run_function(state, &body, arguments);
-            if self.facts.has_named_files_after(earlier_deploys) {
-                let runs = self.libraries.iter().map(|library| format!("{library} {name}"));
-                self.facts.helper_runs.extend(runs);
+        let is_first_call = !self.called.contains(name) && self.called.insert(name.to_owned());
+        // A *quiet* function, such as one that only logs, leaves the state as it is. It is interpreted just once, to
+        // learn which variables it expects from the environment.
+        if self.is_quiet_function(&body) {
+            if is_first_call {
+                self.run_function(state.clone(), &body, arguments);
             }
-            return states;
+            return vec![state];
         }
 
-        // One call shows which variables it expects from the environment.
-        if is_first {
-            self.run_function(state.clone(), &body, arguments);
+        let earlier_deploys = self.facts.deploys.len();
+        let states = self.run_function(state, &body, arguments);
+        // The function may come from a sourced file, and be a helper such as `deploy() { docker stack deploy "$@"; }`.
+        // That file is also read by itself, without these arguments. If this call has shown which files are deployed,
+        // record it, so that the helper is not reported as a deploy of unknown files.
+        if self.facts.has_named_files_after(earlier_deploys) {
+            let runs = self.libraries.iter().map(|library| format!("{library} {name}"));
+            self.facts.helper_runs.extend(runs);
         }
-        vec![state]
+        states
     }
 
     /// Returns the state within an arm of a `case`. If `word` is an unknown variable, it has the value of the pattern.

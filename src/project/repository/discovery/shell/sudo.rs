@@ -41,9 +41,11 @@ pub(super) fn state_behind_sudo(
         return Some(state);
     }
 
-    // The reset drops the variables of unknown names too. The known ones are remembered, to report them as lost.
+    // The reset drops the variables of unknown names too, so forget their sources: every loaded env file or program,
+    // except for the files that are `Present` in the repository.
     state.others = false;
     state.loadings.0.retain(|it| matches!(it, EnvLoading::Present(_)));
+    // The known variables are remembered, to report them as lost.
     for name in outer.given.iter().filter(|it| !preserved.contains(it) && !SET_BY_SUDO.contains(it))
     {
         state.unset(name);
