@@ -134,7 +134,7 @@ pub(super) fn note(note: &Remark, is_in_steps: bool) -> Option<String> {
         Remark::NotRunning { running, tasks, error } => {
             service_note::missing_tasks(*running, *tasks, error.as_deref())
         }
-        Remark::UnreadableLists => "The swarm did not show whether it exists.".to_owned(),
+        Remark::Unseen => "The swarm did not show whether it exists.".to_owned(),
         Remark::UnseenNetwork => {
             "The swarm did not show its networks. Services might also join other networks than before."
                 .to_owned()

@@ -319,8 +319,8 @@ pub enum Remark {
     /// The swarm's Docker version does not support the field and ignores it.
     PassedOver { field: &'static str, docker: &'static str },
     /// Access was denied, so it is unknown whether the object exists.
-    UnreadableLists,
-    /// Like `UnreadableLists`, for a network. The networks of the running services are also unknown.
+    Unseen,
+    /// Like `Unseen`, for a network. The networks of the running services are also unknown.
     UnseenNetwork,
     /// Another config or secret of the stack has the same content, and its name contains this one's
     /// key.

@@ -165,11 +165,7 @@ fn object_change(
     let Some(old) = kind.running(request).get(sent.name) else {
         // Access to the list of these objects was denied, so this one may exist after all.
         if kind.is_unseen(request) {
-            return Change {
-                outcome: Outcome::Unknown,
-                remarks: vec![Remark::UnreadableLists],
-                ..base
-            };
+            return Change { outcome: Outcome::Unknown, remarks: vec![Remark::Unseen], ..base };
         }
         let Some(refusal) = &sent.refusal else {
             // Some tools append a hash of the content to the name, so the object may exist under that name.

@@ -78,7 +78,7 @@ enum Difference {
     /// It is an entry of `environment` that the deploy replaces. A finding can quote it, but no row shows it.
     Quotable,
     /// No report can show it.
-    UnreadableLists,
+    Unseen,
 }
 
 impl Difference {
@@ -93,7 +93,7 @@ impl Difference {
             // A finding can still quote a value that the deploy replaces.
             Self::Certain => Self::Quotable,
             // No report can show any other entry.
-            _ => Self::UnreadableLists,
+            _ => Self::Unseen,
         }
     }
 }
@@ -181,7 +181,7 @@ impl RunningTexts {
             Difference::Quotable | Difference::Orphaned => {
                 !private.private_pieces(&it.field.text).is_empty()
             }
-            Difference::Open | Difference::UnreadableLists => false,
+            Difference::Open | Difference::Unseen => false,
         })
     }
 
@@ -233,7 +233,7 @@ impl RunningTexts {
         for object in &mut self.objects {
             // Skip the texts that no report can show.
             for running in
-                object.running.iter_mut().filter(|it| it.difference != Difference::UnreadableLists)
+                object.running.iter_mut().filter(|it| it.difference != Difference::Unseen)
             {
                 let RunningField { field, has_commit, secrets, values, .. } = running;
                 secrets.add_key(version, &object.name, field);
@@ -296,7 +296,7 @@ impl DifferingObject {
             // Mark the texts that no report can show, which need no search for their commit. That includes all previous
             // values of `environment`.
             if !may_be_quoted || previous.is_variable() {
-                previous.difference = Difference::UnreadableLists;
+                previous.difference = Difference::Unseen;
             }
             self.running.push(previous);
         }
@@ -334,7 +334,7 @@ impl RunningField {
     }
 
     fn is_visible(&self) -> bool {
-        self.difference != Difference::UnreadableLists && !self.is_variable()
+        self.difference != Difference::Unseen && !self.is_variable()
     }
 
     /// Whether it fits today's files or a commit.

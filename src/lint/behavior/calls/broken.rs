@@ -45,11 +45,11 @@ impl LostName<'_> {
         stack: &Stack,
         running: &DeployedState,
     ) -> bool {
-        // After the deploy, the host is a service on another network, or no known service. `UnreadableLists` means that
+        // After the deploy, the host is a service on another network, or no known service. `Unseen` means that
         // only a stack or a node that we don't see could have the name.
         let is_unanswered = match &call.resolution {
             HostResolution::Service(target) => target.shares_network == Some(false),
-            other => matches!(other, HostResolution::Missing | HostResolution::UnreadableLists),
+            other => matches!(other, HostResolution::Missing | HostResolution::Unseen),
         };
         if call.role != AddressRole::Connect || !is_unanswered {
             return false;

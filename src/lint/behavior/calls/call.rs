@@ -143,7 +143,7 @@ pub enum HostResolution {
     /// No service has the name, and no other stack can join the networks of the caller.
     Missing,
     /// No known service has the name, but a stack or a node that we do not see may have it.
-    UnreadableLists,
+    Unseen,
     /// The answer depends on an unknown value, or on name servers other than Docker's.
     Unknown,
 }
@@ -160,7 +160,7 @@ impl HostResolution {
             Self::Itself => "itself",
             Self::Outside => "outside",
             Self::Missing => "missing",
-            Self::UnreadableLists | Self::Unknown => "unknown",
+            Self::Unseen | Self::Unknown => "unknown",
         }
     }
 }

@@ -516,7 +516,7 @@ impl<'a> Dns<'a> {
         } else if of_nodes.is_empty() && self.sees_all_answers(caller, query) {
             HostResolution::Missing
         } else {
-            HostResolution::UnreadableLists
+            HostResolution::Unseen
         }
     }
 

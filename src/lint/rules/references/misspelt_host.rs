@@ -74,8 +74,7 @@ const SHORTEST_TYPO: usize = 5;
 
 /// Whether a call goes to a name without a domain that no known service has.
 fn lacks_service(call: &ServiceCall) -> bool {
-    let is_unresolved =
-        matches!(call.resolution, HostResolution::Missing | HostResolution::UnreadableLists);
+    let is_unresolved = matches!(call.resolution, HostResolution::Missing | HostResolution::Unseen);
     let is_internal = !call.host.contains('.') && call.role != AddressRole::Public;
     // An argument such as `redis:7` can be an image.
     let is_setting_with_port = !call.setting.is_empty() && call.port.is_some();
@@ -100,10 +99,9 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         };
         let is_image_name =
             names_its_image(call, meant) && !context.calls_of(service).iter().any(calls_meant);
-        // A name that is merely similar may belong to a stack that we don't see (`UnreadableLists`).
-        let may_exist = respelled.is_none()
-            && !is_image_name
-            && call.resolution == HostResolution::UnreadableLists;
+        // A name that is merely similar may belong to a stack that we don't see (`Unseen`).
+        let may_exist =
+            respelled.is_none() && !is_image_name && call.resolution == HostResolution::Unseen;
 
         context
             .draft()

@@ -75,7 +75,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Reports a call to a host without a dot, such as `db`, that no known service answers to.
 ///
 /// The finding has the severity info, except in the change that adds the name. It stays info even then if a stack or a
-/// node that we don't see may have that name (`UnreadableLists`).
+/// node that we don't see may have that name (`Unseen`).
 fn check(stack: &Stack, context: &mut RuleContext) {
     // The service might be in the part of the stack that we don't have.
     if stack.unknown.partial.is_some() {
@@ -84,7 +84,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 
     for call in context.calls().iter().filter(|it| it.is_connection()) {
         let is_unresolved =
-            matches!(call.resolution, HostResolution::Missing | HostResolution::UnreadableLists);
+            matches!(call.resolution, HostResolution::Missing | HostResolution::Unseen);
         // A name with a dot can be a machine outside the swarm. `is_certainly_host` drops words that only look like a
         // host, as in `--character-set-server=utf8mb4`.
         let lacks_service =
@@ -102,7 +102,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
             .draft()
             .with_subject(FindingSubject::named(&call.host))
             .mild_unless_added()
-            .assuming_if(call.resolution == HostResolution::UnreadableLists, Assumption::Possible)
+            .assuming_if(call.resolution == HostResolution::Unseen, Assumption::Possible)
             .report_call(call, message)
             .help(with_file_edit_caveat(
                 call,

@@ -402,9 +402,7 @@ fn only_settles_values(change: &Change, stack: &Stack) -> bool {
 /// Returns what the swarm has not shown about an object.
 fn unseen(change: &Change) -> Option<&'static str> {
     change.remarks.iter().find_map(|it| match it {
-        Remark::UnreadableLists | Remark::UnseenNetwork => {
-            Some("the swarm did not show whether it exists")
-        }
+        Remark::Unseen | Remark::UnseenNetwork => Some("the swarm did not show whether it exists"),
         Remark::MayResume => Some("its last update did not finish"),
         _ => None,
     })
