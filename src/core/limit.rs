@@ -53,7 +53,7 @@ pub enum Limit {
 
 impl Limit {
     /// Returns the value of the limit: how many of its things, such as the rows of a matrix, are checked. These caps
-    /// bound the work on a huge input, and a report names what exceeds them under "Not checked".
+    /// bound the work on a huge input.
     pub const fn most(self) -> usize {
         match self {
             Self::CallDepth | Self::Proxies => 8,
@@ -72,7 +72,7 @@ impl Limit {
             Self::TraefikSettings => 4_000,
             Self::UpdatedTasks => 20_000,
             Self::Calls => 200_000,
-            // This one counts the bytes that following a script copies.
+            // This one counts units of work, each about one byte that is copied.
             Self::ScriptWork => 32 << 20,
         }
     }

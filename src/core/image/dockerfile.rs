@@ -197,7 +197,7 @@ fn command_items(arguments: &str) -> Vec<String> {
 }
 
 /// Whether a Dockerfile instruction may add a `program`, such as `curl`, to the image or to its containers. If none
-/// does, a program that the base image lacks is known to be absent.
+/// does, a `curl` or `wget` that the base image lacks is assumed to be absent.
 fn may_install(keyword: &str, arguments: &str, program: &str) -> bool {
     let has = |names: &[&str]| {
         arguments.split(|it: char| !it.is_ascii_alphanumeric()).any(|it| names.contains(&it))

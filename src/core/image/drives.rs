@@ -13,7 +13,7 @@ pub enum Drives<'a> {
 
 impl<'a> Drives<'a> {
     /// Finds the data directories ("drives") that a command names, such as `/export` in MinIO's
-    /// `server --address :9000 /export`. Returns `None` if it names none.
+    /// `server --address :9000 /export`. Returns `None` if it names none, or if `program` has no `data_arguments`.
     ///
     /// `items` are the items of the entrypoint and the command. One of them can be a whole shell script.
     pub fn of(program: &Program, items: impl Iterator<Item = &'a str>) -> Option<Self> {
@@ -21,7 +21,7 @@ impl<'a> Drives<'a> {
         // A lone backslash only continues a line of a script.
         let words: Vec<_> =
             items.flat_map(str::split_whitespace).filter(|it| *it != "\\").collect();
-        // The drives follow a subcommand such as `server`. Whatever precedes the last one only prepares the start.
+        // The drives follow a subcommand such as `server`. Assume that the last one starts the program.
         let start = words.iter().rposition(|it| *it == syntax.after)? + 1;
 
         let mut drives = Vec::new();

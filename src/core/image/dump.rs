@@ -30,7 +30,7 @@ pub enum DumpFailure {
 }
 
 /// Says whether the Redis or Valkey image `reader` fails to load an RDB file that the image `writer` has saved.
-/// Returns `None` if no failure is expected, or if one of the programs has no such files.
+/// Returns `None` if no failure is expected, or if the table has no format for one of the images.
 ///
 /// The formats are numbered. A tag such as `7` can mean several releases, so each side has a list, the oldest first.
 pub fn failure(reader: &RecognizedImage, writer: &RecognizedImage) -> Option<DumpFailure> {

@@ -80,8 +80,8 @@ pub fn file_variable(image: &str, variable: &str) -> Option<FileVariable> {
     let current = rows.iter().rfind(|it| !it.is_later_than(image));
     // An image that is older than the first row is known to lack that row's file variable, if the row has one.
     let row = current.or_else(|| rows.first().filter(|it| !it.file.is_empty()))?;
-    // Such an old image ignores the variable, and so does a variant without the script that reads it. `not` has the
-    // name that users would expect to work.
+    // Such an old image ignores the file variable, and so does a variant without the script that reads it. `not` has
+    // the name that users would expect to work.
     if current.is_none() || lacks_file_variables(image) {
         let (both, not) = (Both::Unknown, Some(row.file));
         return Some(FileVariable {
@@ -257,7 +257,7 @@ fn row(line: &'static str) -> Option<Row> {
         verified: next()? == "verified",
         modes: next()?.split('|').filter(|it| !it.is_empty()).collect(),
         uid: next()?.parse().ok(),
-        // Two optional columns follow: a plausible name that the image doesn't support, and the row's first version.
+        // Two optional columns are read: a plausible name that the image doesn't support, and the row's first version.
         not: next().filter(|it| !it.is_empty()),
         since: next().unwrap_or_default(),
     })

@@ -60,8 +60,8 @@ impl CopyInstruction {
         let origin = |source: &String| {
             let name = source.rsplit('/').next().unwrap_or(source);
             let is_that_file = below.is_empty() || below.strip_prefix('/') == Some(name);
-            // A Dockerfile doesn't say whether a source is a directory, so only a name with an extension counts as a
-            // file. A leading dot, as in `.config`, is no extension.
+            // A Dockerfile doesn't say whether a source is a directory, so assume that a name with an extension is not
+            // one. A leading dot, as in `.config`, is no extension.
             let may_be_directory = !name.trim_start_matches('.').contains('.');
             if is_that_file {
                 Some(source.clone())

@@ -80,7 +80,7 @@ pub struct RecognizedImage<'a> {
 /// the table of well-known programs. The image can also come from a mirror, or be a copy in a private registry.
 pub fn recognize_image(image: &str) -> Option<RecognizedImage<'_>> {
     thread_local! {
-        /// Caches the latest answers, without their tags, because most rules ask about each service.
+        /// Caches the latest answers, without their tags, because many rules ask about each service.
         static ANSWERS: RefCell<FxHashMap<String, Option<RecognizedImage<'static>>>> = RefCell::default();
     }
 
@@ -143,8 +143,8 @@ fn is_plausible_copy(name: &str, tag: Option<&str>, product: &Product) -> bool {
     if name.contains('/') {
         return true;
     }
-    // Otherwise, the tag must be a version that the product has, as in `postgres:17`. If its releases are not known,
-    // accept any version of a product with client ports, such as a data store. Applications rarely have those names.
+    // Otherwise, the tag needs a major version that fits the product's releases, as in `postgres:17`. If those are not
+    // known, accept any version of a data store, which is a product with `ports`. Applications rarely have such names.
     is_release(name, tag).unwrap_or(!product.ports.is_empty())
 }
 

@@ -31,7 +31,7 @@ pub fn unread(image: &str, path: &str) -> Option<ConfigRemedy> {
         return (!is_read).then(|| ConfigRemedy::End(&directory.suffixes[0]));
     }
 
-    // A file with a well-known name, such as `prometheus.yml`, is read only at its usual path.
+    // By default, a file with a well-known name, such as `prometheus.yml`, is read only at its usual path.
     let file = places
         .into_iter()
         .find(|config| config.names.iter().any(|known_name| known_name == name))?;

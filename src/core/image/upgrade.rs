@@ -80,8 +80,8 @@ pub enum PossibleJump {
 }
 
 impl Upgrade {
-    /// Returns why version `new` of a program does not start with the data of version `old`, or `None` if it does. Both
-    /// are the numbers in a tag, such as `[8, 4]`.
+    /// Returns why version `new` of a program does not start with the data of version `old`, or `None` if the versions
+    /// show no such failure. Both are the numbers in a tag, such as `[8, 4]`.
     ///
     /// Versions are compared by *series*: the releases that share a data format, such as PostgreSQL 17 or MySQL 8.4.
     pub fn jump(&self, old: &[u32], new: &[u32]) -> Option<VersionJump> {
@@ -95,11 +95,11 @@ impl Upgrade {
 
         if to.precedes(from) {
             // A downgrade. Some programs keep the old format until a command converts the data, as MongoDB does with
-            // `setFeatureCompatibilityVersion`. Until then, one step back works.
+            // `setFeatureCompatibilityVersion`. Until then, one step back can work.
             let may_work = self.finalized_by.is_some() && self.first_skipped(to, from).is_none();
             return Some(VersionJump { may_work, ..jump });
         }
-        // Each series of a program such as PostgreSQL reads only its own data, so any upgrade needs a dump.
+        // Each series of a program such as PostgreSQL reads only its own data, so a later series needs a dump.
         if self.by == Method::Dump && latest_old < to {
             return Some(jump);
         }
@@ -124,7 +124,7 @@ impl Upgrade {
     /// Returns why the image `new` might not start with the data of `old`, although [`Self::jump`] has found no certain
     /// failure. A tag such as `8` or `latest` can mean several releases, and only some of them may fail.
     ///
-    /// `last_read` is the newest release that our table of programs knows.
+    /// `last_read` is where our table of programs ends, as of the day of the deploy.
     pub fn possible_jump(
         &self,
         old: ReleaseRange,
@@ -133,11 +133,11 @@ impl Upgrade {
     ) -> Option<PossibleJump> {
         let [newest_known, ..] = last_read.0;
         let (written, read) = match (shared_numbers(old), shared_numbers(new)) {
-            // Neither tag has a version, so both follow the newest release, and the change adds no risk.
+            // Neither tag has a version. Assume that both follow the newest release, so the change adds no risk.
             (None, None) => return None,
             (Some(written), None) => {
                 let from = self.series_of(&written)?;
-                // A new tag such as `latest` will one day be two major versions ahead. Try whether that step works.
+                // A new tag such as `latest` can one day be two major versions ahead. Try whether that step works.
                 let later = from.major.max(newest_known).saturating_add(2);
                 return self.jump(&written, &[later]).map(|_| PossibleJump::LaterReader { from });
             }
@@ -162,7 +162,7 @@ impl Upgrade {
         read: &[u32],
         last_read: LastRead,
     ) -> Option<PossibleJump> {
-        // For a program that upgrades by dumps, such as PostgreSQL, the second number is only the patch.
+        // For a program that upgrades by dumps, take the second number for the patch, as it is since PostgreSQL 10.
         if self.by == Method::Dump {
             return None;
         }

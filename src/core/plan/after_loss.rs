@@ -8,7 +8,8 @@ use crate::scheduler::PlacementSearch;
 /// Plans the swarm that remains without the nodes that the user named with `--down` or `--drain`. The result has the
 /// capacities and the updates that the remaining nodes allow.
 ///
-/// `plan` has that loss in [`Plan::what_if`]. The other arguments are those with which [`full`](super::full) made it.
+/// `plan` has that loss in [`Plan::what_if`]. `request` and `stacks` describe the same deploy. `is_shown` takes the
+/// full name of a service, and says whether to simulate its update.
 ///
 /// Returns `None` if no node is lost, or if the managers lose their quorum and accept no change.
 pub fn after_loss<'a>(

@@ -11,7 +11,7 @@ use crate::swarm::convert::id_of;
 use crate::swarm::spec::{Data, ServiceSpec, Specs};
 use crate::swarm::unknown::{ServiceUnknowns, UnknownSpecPart, fill, is_within, may_equal};
 
-/// Fills in each unknown value in `specs` from the `running` swarm, if it can have the value that runs.
+/// Fills in unknown values in `specs` from the `running` swarm, where they can equal the values that run.
 ///
 /// For example, the file has `image: app:${TAG}`, the value of `TAG` is unknown, and `app:1.4` runs. Comparing
 /// the two texts would predict a restart that may never happen, so the spec gets `app:1.4`.
@@ -59,8 +59,8 @@ pub fn assume(
     }
 }
 
-/// Hashes the values that [`assume`] has copied from running services into the `assumed` specs. They may be secrets,
-/// which a report must not print.
+/// Hashes the possible secrets that [`assume`] has copied from running services into the `assumed` specs, because a
+/// report must not print them.
 ///
 /// `revealed` is the swarm that they came from, and `hashed` is the same swarm with hashes for its possible secrets.
 /// `written` has the specs as the stack files give them.

@@ -287,8 +287,9 @@ fn tasks_per_node(service: &PlannedService) -> BTreeMap<Option<u32>, usize> {
     counts
 }
 
-/// Replaces the tasks of each service with those that it has at the end of `timeline`, the simulated rollout. `cluster`
-/// is the swarm before the deploy.
+/// Sets the tasks of each service from `timeline`, the simulated rollout: those that exist at its end, and the initial
+/// ones that are gone. Also updates the service's message and count of replaced tasks. `cluster` is the swarm before
+/// the deploy.
 pub(super) fn apply_timeline(
     services: &mut [PlannedService],
     timeline: &Timeline,

@@ -217,7 +217,8 @@ fn is_list(value: &Value) -> bool {
 }
 
 /// Returns the items of a JSON `list` with the keys by which two versions of it are matched, such as `A` for the
-/// variable `A=1`. `keyed` says what identifies an item. Returns `None` if a key is missing or duplicated.
+/// variable `A=1`. `keyed` says what identifies an item. Returns `None` if two items have the same key, or if `keyed`
+/// can't apply to an item.
 fn items(list: &Value, keyed: Keyed) -> Option<Vec<(String, Value)>> {
     let mut seen = std::collections::BTreeSet::new();
     let mut found = Vec::new();

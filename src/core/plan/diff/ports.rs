@@ -149,7 +149,7 @@ pub(super) fn taken_by_variable(
     };
 
     let ports = VariablePort::all(request.stack.service(key)?, request.stack);
-    // A port that the service already has can't be another's.
+    // Assume that a port which the service already has is not also another's.
     for port in ports.iter().filter(|it| !holds(earlier, key, it)) {
         let keys = earlier.services.iter().map(|it| it.name.value.as_str());
         for holder in keys.filter(|it| holds(earlier, it, port)) {

@@ -52,10 +52,10 @@ pub(super) fn renamed<'a>(
     renamed
 }
 
-/// Counts the fields in which a `new` service differs from a removed one, `old`, apart from its name. Returns `None` if
-/// they are too different to be the same service under a new name.
+/// Counts the fields in which a `new` service differs from a removed one, `old`, apart from its name and its network
+/// aliases. Returns `None` if they are too different to be the same service under a new name.
 fn differences(old: &ServiceSpec, new: &ServiceSpec) -> Option<usize> {
-    // A rename can come with a new tag, but not with another image.
+    // Assume that a rename can come with a new tag, but not with another image.
     let image = |spec: &ServiceSpec| {
         let text = spec.task_template.container_spec.image.clone();
         image::read(&text).map(|parsed| parsed.name().clone()).unwrap_or(text)

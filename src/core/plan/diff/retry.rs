@@ -192,7 +192,7 @@ fn is_retagged(pair: &ServicePair, version: &TaskSpec) -> bool {
 }
 
 /// Whether the deploy sends the same task template as `version`, which is an earlier or the current one of the service.
-/// Another tag for the same image digest counts as the same version.
+/// Another tag for the same image digest counts as the same version. Of the placement, only the constraints count.
 fn is_deployed(pair: &ServicePair, version: &TaskSpec) -> bool {
     // Ignore the published ports. Changing them replaces tasks, but doesn't change what the tasks run.
     let mut new = pair.new.clone();

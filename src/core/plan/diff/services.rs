@@ -154,8 +154,8 @@ impl ServicePair<'_> {
         (fields, names)
     }
 
-    /// Returns the change of a service's `env_file` list, if it involves a file that exists only at deploy time. We
-    /// can't read its variables, so the outcome is unknown.
+    /// Returns the change of a service's `env_file` list, if it involves a file that was not read, such as one that
+    /// exists only at deploy time. Its variables are unknown, and so is the outcome.
     fn unknown_env_files(&self) -> Option<Field> {
         let old = self.earlier.env_files.as_ref()?;
         let new = self.facts.env_files.as_ref()?;
@@ -211,7 +211,8 @@ impl ServicePair<'_> {
             FieldEffect::Scale => (Outcome::Scale, self.scaling()),
             // A job starts a new run with each update, so its tasks are never kept.
             FieldEffect::Restart if self.new.mode.is_job() => (Outcome::Restart, None),
-            // If the placement changes too, Swarm keeps the tasks on matching nodes without comparing their ports.
+            // If the task template differs only in its placement, Swarm keeps the tasks on matching nodes without
+            // comparing their ports.
             FieldEffect::Restart if overall == rollout::EffectOnTasks::KeepWhereAllowed => {
                 (Outcome::InPlace, Some(FieldNote::BesidePlacement))
             }

@@ -182,7 +182,8 @@ pub(super) fn replaced(pair: &ServicePair) -> Option<u64> {
 
 /// Whether an update with this effect replaces a task on `node`, or `None` if that depends on unknown nodes.
 ///
-/// `KeepWhereAllowed` means that only the placement changes: a task stays if its node meets the new `constraints`.
+/// `KeepWhereAllowed` means that the task template differs only in its placement: a task stays if its node meets the
+/// new `constraints`.
 fn is_replaced(
     pair: &ServicePair,
     node: Option<&Node>,
@@ -286,7 +287,8 @@ fn current_tasks<'a>(pair: &ServicePair<'a>) -> Option<Vec<CurrentTask<'a>>> {
         None => in_cluster(&pair.old.spec.name, pair.cluster?, pair.listed)?,
     };
 
-    // Without any task, callers estimate from `replicas`. A global service has no such number, so its empty list holds.
+    // Without any task, `count` and `replaced` estimate from `replicas`. A global service has no such number, so its
+    // empty list holds.
     let is_global = wanted(&pair.old.spec).is_none();
     (!tasks.is_empty() || is_global).then_some(tasks)
 }
@@ -303,7 +305,7 @@ fn in_cluster<'a>(
         let node = task.node_index.and_then(|at| cluster.nodes.get(at)).map(|it| &it.value);
         let is_node_down = node.is_some_and(|it| it.state.value == NodeStatus::Down);
         let activity = TaskActivity::new(task.state, task.desired, is_node_down);
-        // A task is stranded if its node is down. Swarm replaces it on another node, so its slot still counts.
+        // A stranded task is on a node that is down. Swarm still wants it to run, so it counts.
         (activity.is_active() || activity == TaskActivity::Stranded).then_some(CurrentTask {
             count: task.count,
             slot: task.slot,

@@ -69,7 +69,7 @@ pub(super) fn differences(
     SpecDifferences { certain, names: open.iter().flat_map(names_in).collect(), open }
 }
 
-/// Keeps the differences that contain one of the variables in `names`, whose values are unknown.
+/// Keeps the differences, other than reorderings, that contain one of the variables with unknown values in `names`.
 ///
 /// A list item with a variable, such as the port `${PORT}:80`, may not match its counterpart `8080:80` by key. It then
 /// looks like one item that is removed and one that is added. Such pairs are joined into one difference.

@@ -123,8 +123,8 @@ fn note_no_node(
         return;
     }
 
-    // Losing all tasks always gets the remark. A service that has none to lose gets it only if no other remark says
-    // that it isn't running.
+    // Add the remark if `GlobalTasks` says that all tasks stop. A service that has none to lose gets it only if no
+    // other remark says that it isn't running.
     let is_reported = change.remarks.iter().any(|it| matches!(it, Remark::NotRunning { .. }));
     let has_no_task = pair.is_none() || change.tasks == Some(0);
     if stops_all_tasks(change) || (has_no_task && !is_reported) {
@@ -277,8 +277,8 @@ fn drop_notes_of_replaced_volumes(fields: &mut [Field]) {
 ///
 /// For example, adding `node.role == worker` stops the tasks on the managers, and leaves the others running.
 ///
-/// The fields arrive with the outcomes for a replicated service, and with notes such as how many tasks move. Those
-/// become `Scale`, and a single remark on the service says how many tasks start and stop.
+/// The fields arrive with the outcomes for a replicated service, and with notes such as how many tasks move. If tasks
+/// may start or stop, the fields with a note become `Scale`, and a single remark on the service replaces their notes.
 fn apply_global_constraints(pair: &ServicePair, change: &mut Change) {
     let counts = tasks::started_and_stopped(pair);
     // If the same nodes get a task as before, the fields need no correction. The counts are `None` if the nodes or
@@ -324,7 +324,7 @@ fn stops_all_tasks(change: &Change) -> bool {
     change.remarks.contains(&Remark::GlobalTasks { started: 0, stopped })
 }
 
-/// Adds a remark if `docker service rollback` can't undo the last release after this deploy.
+/// Adds a remark if this deploy keeps the tasks, but leaves `docker service rollback` unable to undo the last release.
 ///
 /// Swarm keeps only one previous spec, and every update overwrites it, even one that changes nothing.
 fn note_lost_rollback(pair: &ServicePair, change: &mut Change) {
