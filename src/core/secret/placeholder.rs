@@ -87,7 +87,7 @@ fn is_filler(value: &str) -> bool {
 
 /// Whether the value asks to be replaced, as in `insert-token-here`.
 fn is_phrase(value: &str) -> bool {
-    /// Words that mark a placeholder by themselves.
+    /// Words that mark a value of up to three words as a placeholder.
     const MARKERS: &[&str] =
         &["replaceme", "redacted", "todo", "fixme", "tbd", "dummy", "notset", "placeholder"];
     /// Words that describe the missing value.
@@ -107,7 +107,7 @@ fn is_phrase(value: &str) -> bool {
         // As in `change_me_please` and `changeme-db-password`.
         "change" => asks_for_change(&words[at + 1..]),
         "changeme" => has_instruction(&words[at + 1..]),
-        // As in `example-api-key`. The word alone is a weak password, and so is one with digits, such as `example123`.
+        // As in `example-api-key`. The word alone counts as a password, and so does `example123` with its digits.
         "example" if value.contains(char::is_numeric) => false,
         "example" => at == 0 && words.len() > 1 && words.last().is_some_and(|it| WHAT.contains(it)),
         "not" => next(at) == "set",

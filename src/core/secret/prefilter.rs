@@ -106,7 +106,7 @@ impl Prefilter {
     /// Calls `hit` with the offset and the ID of each keyword that starts at offset `at` of `bytes`, until it returns
     /// `true`. Returns whether it did.
     ///
-    /// `head` has the four bytes at that offset as a little-endian number, in lower case if the search ignores case.
+    /// `head` has up to four bytes from that offset as a little-endian number, with the bits of `fold` set.
     fn match_at(
         &self,
         bytes: &[u8],

@@ -33,12 +33,12 @@ pub fn takes_value(name: &str) -> bool {
         | [.., "credential" | "credentials" | "creds" | "privatekey" | "privkey" | "secrets"] => {
             false
         }
-        // An `API_KEY` is a value, but an `SSH_PRIVATE_KEY` is a file.
+        // An `API_KEY` is a value, but an `SSH_PRIVATE_KEY` can be a file.
         [before @ .., "key"] => {
             name_sensitivity(name) >= NameSensitivity::Secret
                 && !before.iter().any(|it| KEY_FILES.contains(it))
         }
-        // Plain settings such as `SMTP_USER` take a value too. `DB_PASSWORD_SECRET` takes the name of a Docker secret.
+        // Plain settings such as `SMTP_USER` take a value too. Assume that `DB_PASSWORD_SECRET` names a Docker secret.
         [.., last] => {
             SETTINGS.contains(last)
                 || (name_sensitivity(name) >= NameSensitivity::Secret && !takes_name(name))

@@ -68,7 +68,7 @@ const MARKS: &[Mark] = &[
 /// Whether a value only refers to a credential that is stored elsewhere, as `$PASSWORD`, `op://vault/item` and
 /// `{{ password }}` do. [`MARKS`] lists the syntax of secret stores, encryption tools and templates.
 pub(super) fn is_reference(value: &str) -> bool {
-    // A script that writes a configuration file leaves quotes around the value, and maybe the `\n` of `printf`.
+    // In a script that writes a configuration file, the value can have quotes, and the `\n` of `printf`.
     let quoted = value.trim_suffix("\\n");
     let value = quoted.trim_matches(['"', '\'']);
 

@@ -202,8 +202,8 @@ impl Walk<'_> {
     /// Records the parts of a simple command that are data rather than shell code. `output` says whether what it prints
     /// is kept in a file or by a client, or is only shown.
     ///
-    /// A *passage* is text that can have settings, like a config file. A *pattern* only matches text, so a password
-    /// that seems to be in it is not reported.
+    /// A *passage* is text that can have settings, like a config file. A *pattern*, such as the argument of `grep`,
+    /// only matches text, although it can look like a setting.
     fn simple(&mut self, command: &SimpleCommand, output: Output) {
         let program = program(command);
         self.here_documents(&command.redirects, program);
@@ -211,7 +211,7 @@ impl Walk<'_> {
         let words = self.locate_words(command);
         for &(at, word) in &words {
             match content(word, at) {
-                // A string of several lines after `sh -c` is a script of its own.
+                // Assume that a string of several lines that a shell gets, as with `sh -c`, is a script of its own.
                 Some(script) if is_shell(program) && word.contains('\n') => self.nested(script),
                 _ => self.word(word, at, program),
             }
@@ -252,7 +252,7 @@ impl Walk<'_> {
     }
 
     /// Records the here-documents (`<<EOF`) and here-strings (`<<<`) that `program` reads as *passages*: data that can
-    /// have settings, like a config file.
+    /// have settings, like a config file. A document with shell code is treated as a script of its own instead.
     fn here_documents(&mut self, redirects: &[Redirect], program: &str) {
         for redirect in redirects {
             let Redirect::Here { at, text } = redirect else { continue };
@@ -278,7 +278,7 @@ impl Walk<'_> {
     }
 
     /// Records a quoted `word` of several lines as a *passage*: data that can have settings, like a config file. Each
-    /// `$(…)` in a word is a script of its own. `at` is the offset of the word, and `program` gets it as an argument.
+    /// `$(…)` in a word is a script of its own. `at` is the offset of the word, and `program` is that of its command.
     fn word(&mut self, word: &str, at: usize, program: &str) {
         // The argument of a filter such as `awk` is code, even if it has several lines.
         let is_text = word.contains('\n') && !FILTERS.contains(&program);
@@ -286,8 +286,8 @@ impl Walk<'_> {
             return;
         }
 
-        // A line counts as code if its first byte does. That must hold for the line that starts `NAME="…`, so the
-        // passage starts one byte into an assignment.
+        // A line counts as code if its first byte after the indentation does. That must hold for the line that starts
+        // `NAME="…`, so the passage starts one byte into an assignment.
         let mut literal_start = at + usize::from(is_assignment(word));
         let is_command = |piece: &ShellPiece| {
             matches!(piece.kind, PieceKind::Expansion { .. }) && piece.text.starts_with("$(")

@@ -83,7 +83,7 @@ fn completes_denial(rest: &str) -> bool {
         return matches!(after_really, "needed" | "used")
             || NOUNS.contains(&after_really.trim_start_matches('a'));
     }
-    // A generic word must follow, or end the value. "Is" doesn't count, because it also continues `notrealistic`.
+    // Any rest must start with a generic word, or end with a noun. "Is" doesn't count, because of `notrealistic`.
     rest.is_empty()
         || FILLERS.iter().chain(&NOUNS).any(|it| rest.starts_with(it) && *it != "is")
         || NOUNS.iter().any(|it| rest.ends_with(it))

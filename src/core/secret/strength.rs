@@ -39,7 +39,7 @@ fn is_common(word: &str) -> bool {
     if word.bytes().all(|it| it.is_ascii_digit()) || is_listed(word) {
         return true;
     }
-    // The search below is too slow for a long word, and slices at every byte, which is only safe in ASCII.
+    // The search below tries many substrings, and slices at every byte, which is only safe in ASCII.
     if word.len() > 40 || !word.is_ascii() {
         return false;
     }

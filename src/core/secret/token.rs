@@ -150,15 +150,15 @@ pub(super) fn table() -> &'static Table {
 }
 
 impl Table {
-    /// Indexes the token formats by their keywords, such as `ghp_`, so that only a format whose keyword occurs in a
-    /// text needs its regular expression run.
+    /// Indexes the token formats by their keywords, such as `ghp_`, so that a text without a format's keywords can skip
+    /// its regular expression.
     fn new(shapes: Vec<TokenFormat>) -> Self {
         let mut in_texts = Vec::new();
         let mut signs = Vec::new();
         let mut in_words = Vec::new();
         for (index, shape) in shapes.iter().enumerate() {
             if shape.has_blanks {
-                // Such a token spans several words, as a PEM header does, so the whole text is searched.
+                // Such a token can span several words, as a PEM header does, so the whole text is searched.
                 in_texts.extend(shape.keywords().map(|word| (Finder::new(word), index)));
             } else if let [sign] = shape.keywords.as_bytes() {
                 // A single character, such as the `.` of a Discord token, gets a search for that byte.
@@ -169,7 +169,7 @@ impl Table {
         }
 
         let in_words = Prefilter::new(in_words.into_iter());
-        // `least` is the minimum length of a token. Words that are too short for any format are never searched.
+        // `least` is the minimum length of a token. `candidates` skips the words that are shorter than all of these.
         let single_words = shapes.iter().filter(|it| !it.has_blanks);
         let shortest = single_words.map(|it| it.least).min().unwrap_or_default();
         // Some formats have no keyword, and count only under a name such as `AWS_SECRET_ACCESS_KEY`.
@@ -177,13 +177,13 @@ impl Table {
         Self { shapes, in_words, signs, in_texts, shortest, named }
     }
 
-    /// Adds to `found` the index of each token format that the `word` of `text` might match: the word has one of its
-    /// keywords, such as `ghp_`, and at least the length of its shortest token.
+    /// Adds to `found` the index of each token format without whitespace that the `word` of `text` might match: the
+    /// word has one of its keywords, such as `ghp_`, and at least the length of its shortest token.
     fn add_candidates_in_word(&self, text: &str, word: &Range<usize>, found: &mut Vec<usize>) {
         let mut add = |offset: usize, index: usize| {
             let shape = &self.shapes[index];
             let fits = word.len() >= shape.least && !found.contains(&index);
-            // A token's prefix doesn't count right after a letter or digit, as in `xghp_`.
+            // Many prefixes don't count right after a letter or digit, as in `xghp_`.
             if fits && shape.may_begin(text, word.start + offset) {
                 found.push(index);
             }
@@ -201,22 +201,21 @@ impl Table {
         self.in_words.each(&text[word.clone()], add);
     }
 
-    /// Returns the sorted indexes of the token formats whose keyword, such as `ghp_`, occurs in `text`. Only their
-    /// regular expressions need to be run.
+    /// Returns the sorted indexes of the token formats that `text` might match, judging by their lengths and their
+    /// keywords, such as `ghp_`. Formats that need a name are left to [`find_named`].
     pub(super) fn candidates(&self, text: &str) -> Vec<usize> {
         let mut found: Vec<usize> = Vec::new();
         for word in long_words(text, self.shortest) {
             self.add_candidates_in_word(text, &word, &mut found);
         }
 
-        // Formats with whitespace, such as a PEM header, span several words.
+        // Formats with whitespace, such as a PEM header, can span several words.
         for (keyword, index) in &self.in_texts {
             let shape = &self.shapes[*index];
             let is_too_short = text.len() < shape.least;
             if is_too_short || found.contains(index) {
                 continue;
             }
-            // A keyword that starts the token doesn't count right after a letter or digit.
             if keyword.find_iter(text.as_bytes()).any(|at| shape.may_begin(text, at)) {
                 found.push(*index);
             }
@@ -343,7 +342,7 @@ fn report(
         (range, gravity)
     };
 
-    // In `tokens.tsv`, password hashes and private keys have made-up providers. A PEM key can also be in base64.
+    // In `tokens.tsv`, password hashes and PEM or PuTTY keys have made-up providers. A PEM key can also be in base64.
     let is_key = kind.starts_with("private-key-pem") || kind == "putty-key";
     let kind = match provider {
         "hash" => LeakKind::Hash { scheme: kind },
@@ -376,8 +375,8 @@ fn pem_key(text: &str, header: Range<usize>) -> Option<(Range<usize>, LeakSeveri
     if has_key_data(body) {
         Some((key, LeakSeverity::Major))
     } else {
-        // A variable, which `UNKNOWN` replaces, or a template supplies the key. Any other body, such as `...`, is a
-        // placeholder.
+        // A variable, which `UNKNOWN` replaces, or a template can supply the key. Any other body, such as `...`, counts
+        // as a placeholder.
         let is_template = body.contains(UNKNOWN) || body.contains("{{");
         (!is_template).then_some((key, LeakSeverity::Placeholder))
     }

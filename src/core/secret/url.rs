@@ -15,7 +15,7 @@ use crate::secret::value::judge_url_password;
 use crate::secret::written::InterpolatedText;
 use std::ops::Range;
 
-/// Finds the credentials in all URLs of a text, and in addresses without a scheme such as `app:password@db:5432`.
+/// Finds credentials in the URLs of a text, and in addresses without a scheme such as `app:password@db:5432`.
 pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
     let scheme_ends: Vec<usize> = scheme_ends(text).collect();

@@ -57,7 +57,7 @@ fn yaml_records(text: &str) -> Vec<Range<usize>> {
         let items = parent.as_list().into_iter().flatten().map(|it| ("", it));
         let entries = parent.as_map().into_iter().flat_map(|it| &it.entries);
         for (child_key, child) in items.chain(entries.map(|it| (it.key.text.as_str(), &it.node))) {
-            // A record is directly under a key such as `users`, or is a list item with a key such as `username`.
+            // A record is a child of a collection such as `users`, or a list item with a key such as `username`.
             let is_record = child.as_map().is_some()
                 && (is_one_of(key, COLLECTIONS)
                     || (parent.as_list().is_some() && names_user(child)));

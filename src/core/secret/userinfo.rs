@@ -39,7 +39,7 @@ fn line_before(text: &str, at: usize) -> &str {
 }
 
 /// Whether a `delimiter` in a URL ends it, because it closes a quote or bracket around the URL. Otherwise, it may be a
-/// part of a password. `before` is the line up to the URL's user or host, and `after` follows the delimiter.
+/// part of a password. `before` is the line up to where the search started, and `after` follows the delimiter.
 fn is_closing(delimiter: char, before: &str, after: &str) -> bool {
     // The password or the host goes on, as in `"mysql://app:Kx9"Tq@db"`.
     if after.starts_with(|it: char| it.is_alphanumeric() || it == '@' || it == delimiter) {
@@ -169,13 +169,13 @@ fn starts_with_host(text: &str) -> bool {
     // `UNKNOWN` replaces a variable, as in `${DB_HOST}/shop`.
     let is_host = is_domain || host.parse::<Ipv4Addr>().is_ok() || host.contains(UNKNOWN);
     let has_port = || port.parse::<u16>().is_ok();
-    // A password such as `p@ss/word` can have one slash, so a plain host name needs at least two.
+    // A password such as `p@ss/word` can have one slash, so it takes two to show that a plain word is a host.
     let is_word_with_long_path = || is_word(host) && rest.matches('/').count() > 1;
     is_host || has_port() || has_query || is_word_with_long_path()
 }
 
 /// Whether the text between a `:` and an `@` of a URL is a port and more, as in `8080/packages/` or `1433;user=ann`.
-/// Otherwise, it is a password, which can start with digits too.
+/// Otherwise, it may be a password, which can start with digits too.
 fn starts_with_port(text: &str, is_http: bool) -> bool {
     let rest = text.trim_start_matches(|it: char| it.is_ascii_digit());
     if text[..text.len() - rest.len()].parse::<u16>().is_err() {

@@ -218,7 +218,7 @@ fn is_description(value: &str) -> bool {
         !label.is_empty()
             && label.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == b'-')
     };
-    // A host needs a well-known ending and two more labels, as in `salt.example.com`.
+    // A host needs a well-known ending and at least two more labels, as in `salt.example.com`.
     let mut labels = value.rsplit('.');
     let is_host = labels.next().is_some_and(|it| ENDINGS.contains(&it))
         && labels.clone().count() > 1

@@ -10,8 +10,8 @@ use crate::secret::written::InterpolatedText;
 
 /// Finds the keys in the URLs of webhooks, as in `https://chat.example.org/hooks/KEY`.
 ///
-/// Other URLs have random IDs too. So the word "hook" or "webhook" must be in the `name` of the variable, in the host,
-/// or in the path before the key.
+/// Other URLs have random IDs too. So the word "hook" or "webhook" must be in the `name` of the variable, in the word
+/// before the URL, in the host, or in the path before the key.
 pub(super) fn find(name: Option<&str>, written: &InterpolatedText, found: &mut LeakCollector) {
     let text: &str = &written.text;
     for sign in memmem::find_iter(text.as_bytes(), "://") {

@@ -189,7 +189,7 @@ impl Builder {
 }
 
 /// Returns the byte ranges of the backticks in a shell script, and of parameters such as `$name` and `$1`.
-/// A value with these is computed, so `PASSWORD=$1` is no leak. `PASSWORD='$1'` is one, so quotes are tracked.
+/// A value with these is computed, so `PASSWORD=$1` is no leak. `PASSWORD='Harbor$1x'` is one, so quotes are tracked.
 ///
 /// Each range comes with whether to replace it with the marker of an unknown value. A closing backtick is just dropped,
 /// because the opening one has marked the command.

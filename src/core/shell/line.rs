@@ -89,7 +89,7 @@ impl CommandLine {
         PARSED.of_list(items, || Arc::new(Self::read_items(items)))
     }
 
-    /// Parses a container's entrypoint with its command, or its health check, into the programs that it starts.
+    /// Parses a command line, such as a container's entrypoint with its command, into the programs that it starts.
     fn read_items(items: &[&str]) -> Self {
         // A single word is a program, and a leading dash starts an option.
         let is_script = |text: &str| {
@@ -98,13 +98,12 @@ impl CommandLine {
 
         let mut reader = Reader::default();
         match items {
-            // No item names a shell, as in `["-c", "migrate && serve"]`. That only works if the image's entrypoint is
-            // one.
+            // No item names a shell, as in `["-c", "migrate && serve"]`. Assume that the image's entrypoint is one.
             [script] | ["-c" | "-ec", script] if is_script(script) => {
                 reader.script(script, Position { item: items.len() - 1, ..Position::default() });
             }
             _ => {
-                // No shell reads the items, so each is one word, and nothing in it is expanded.
+                // Each item is one word, without expansions. If they start `sh -c`, `command` then reads its script.
                 let texts = items.iter().map(|&it| it.to_owned()).enumerate();
                 let words = texts.map(|(item, text)| CommandWord { text, item, expansion: None });
                 reader.command(words.collect(), Position::default());
@@ -230,7 +229,7 @@ impl Reader {
                 // - `a || b` is `a`, followed by an arm without a head whose body is `b`.
                 // - `[ … ] || b` is an arm without a body whose head is the test, and `b` is in `otherwise`.
                 //
-                // In both, `b` is a fallback, and what precedes it is no mere condition.
+                // In both, `b` is a fallback, and the `||` doesn't turn what precedes it into a mere condition.
                 ShellCommand::If { arms, otherwise } => {
                     for (head, body) in arms {
                         let is_fallback = at.is_fallback || head.is_empty();

@@ -96,7 +96,8 @@ impl ShellParser<'_> {
         }
     }
 
-    /// Skips whitespace and the command separators `;` and `&`.
+    /// Skips whitespace, comments and the command separators `;` and `&`. After a line break, it also consumes the
+    /// pending here-documents.
     pub(super) fn separators(&mut self) {
         loop {
             self.skip_spaces();
@@ -460,7 +461,7 @@ impl ShellParser<'_> {
         let start = self.at;
         self.at += quote::word(self.rest());
 
-        // Except in an assignment, an extended pattern such as `@(a|b)` is read as a part of its word.
+        // An extended pattern such as `@(a|b)` is read as a part of its word, except after an `=`, as in an assignment.
         let is_assignment = self.text[start..self.at].contains('=');
         while !is_assignment
             && self.rest().starts_with('(')

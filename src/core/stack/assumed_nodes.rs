@@ -170,7 +170,7 @@ impl Node {
     /// Returns a copy of this assumed node that meets the placement constraints, or `None` if it can't.
     ///
     /// The node takes on the properties that are still open. For `node.labels.zone == a`, it gets that label, unless it
-    /// already has another `zone`.
+    /// already has another `zone`, or a `!=` has ruled out `a`.
     fn meeting(&self, constraints: &[&Constraint]) -> Option<Self> {
         let mut node = self.clone();
 
@@ -245,11 +245,11 @@ impl AssumedNodes {
         self.add_with(service, role.as_ref());
     }
 
-    /// Makes the assumed nodes able to run a service, with an `extra` placement constraint besides its own. Existing
-    /// nodes get the labels and names that it asks for, and nodes are added only if that is not enough.
+    /// Tries to make the assumed nodes able to run a service, with an `extra` placement constraint besides its own.
+    /// Existing nodes get the labels and names that it asks for, and nodes are added only if that is not enough.
     fn add_with(&mut self, service: &Service, extra: Option<&Constraint>) {
         let constraints: Vec<_> = known_constraints(service).chain(extra).collect();
-        // Only one node can meet a constraint such as `node.hostname == db1`.
+        // Assume that only one node meets a constraint such as `node.hostname == db1`.
         let names_node = constraints.iter().copied().any(names_one_node);
         let wanted = if names_node { 1 } else { self.nodes_needed(service) };
 
@@ -314,8 +314,8 @@ impl AssumedNodes {
 
     /// Lets a host that a constraint names take the place of the first manager, if all `services` still fit.
     ///
-    /// The assumed nodes start with an invented manager. If `node.hostname == db1` has added a node, that one may well
-    /// be the manager, so the swarm can do with one node fewer.
+    /// The assumed nodes start with an invented manager. If `node.hostname == db1` has named another node, that one may
+    /// well be the manager, so the swarm can do with one node fewer.
     pub fn prefer_named_manager(&mut self, services: &[&Service]) {
         let Some((manager, others)) = self.nodes.split_first() else { return };
         // The manager is a real host already.

@@ -67,7 +67,7 @@ pub struct Candidates {
 }
 
 impl Candidates {
-    /// Returns another file of the repository that probably completes the stack, which lacks a declaration or an image.
+    /// Returns another file of the repository that probably supplies a declaration or an image that the stack lacks.
     ///
     /// That the file has the missing piece proves nothing, because most stacks of a swarm declare the same proxy
     /// network. Something else must suggest that a deploy merges the two.
@@ -87,7 +87,7 @@ impl Candidates {
             if other.services.is_empty() {
                 return true;
             }
-            // One image may just be forgotten, but not several.
+            // One image may just be forgotten, but hardly several.
             if without_image >= MIN_WITHOUT_IMAGE {
                 return true;
             }
@@ -96,8 +96,8 @@ impl Candidates {
             if own_files.iter().any(|it| it.is_named_as_partner_of(other, is_deployed_alone)) {
                 return true;
             }
-            // If many files rely on its declarations, a tool merges them. Its own overrides don't count, because they
-            // say nothing about the stacks beside it.
+            // If many files rely on its declarations, assume that a tool merges them. Its own overrides don't count,
+            // because they say nothing about the stacks beside it.
             let fragments = incomplete
                 .iter()
                 .filter(|it| !it.undeclared.is_disjoint(&other.declared) && !it.overrides(other));
@@ -108,8 +108,8 @@ impl Candidates {
     }
 
     /// Whether the stack lacks declarations or images, and other stack files have gained all of them since the
-    /// `earlier` state of the `disk`. The change has then moved them, for example a network from `stack.yml` to
-    /// `networks.yml`.
+    /// `earlier` state of the `disk`. The change has then probably moved them, for example a network from `stack.yml`
+    /// to `networks.yml`.
     pub fn have_gained_missing_pieces(
         &self,
         stack: &Stack,
@@ -171,7 +171,7 @@ impl FileOutline {
         }
         for Entry { key, node } in entries(&document.root, "services") {
             outline.services.insert(key.text.clone());
-            // A service counts as declared only with an image. Without one, it relies on a service of another file.
+            // A service counts as declared only with an image. Without one, it may rely on a service of another file.
             outline.declared.extend(node.get("image").map(|_| ("services", key.text.clone())));
             let used = OBJECT_SECTIONS.into_iter().flat_map(|section| {
                 used_keys(node, section).map(move |it| (section, it.to_owned()))
@@ -213,11 +213,11 @@ impl FileOutline {
 
         // These are the words of each file name, without generic ones such as `stack` and `yml`.
         let [own_words, other_words] = [self, other].map(Self::distinctive_words);
-        // A file such as `docker-compose.override.yml` is always meant to be merged.
+        // Assume that a file such as `docker-compose.override.yml` is meant to be merged.
         if own_words.union(&other_words).any(|it| *it == "override") {
             return true;
         }
-        // A file such as `networks.yml` holds declarations for other files.
+        // A file such as `networks.yml` probably holds declarations for other files.
         if OBJECT_SECTIONS.iter().any(|it| other_words.contains(it)) {
             return true;
         }
@@ -287,8 +287,8 @@ impl Stack {
     }
 }
 
-/// Returns what a stack lacks, as pairs of a top-level section and a name: each network, volume, secret and config that
-/// is used but not declared, and under `services`, each service without an image.
+/// Returns what a stack lacks, as pairs of a top-level section and a name: the networks, volumes, secrets and configs
+/// that are known to be used but not declared, and under `services`, the services without an image.
 fn undeclared(stack: &Stack) -> Vec<(&'static str, &str)> {
     fn names<'s, T>(
         section: &'static str,
