@@ -147,7 +147,7 @@ impl PrivateText {
     /// in Git anyway. `committed` has the commit's *pieces*, which are its words between separators such as `=` and
     /// `/`.
     ///
-    /// Passwords stay private even if they were committed: both the running ones, and the commit's own `passwords`.
+    /// It leaves out the pieces of passwords: both the running ones, and the commit's own `passwords`.
     pub fn add_commit<'p>(
         &mut self,
         committed: &FxHashSet<String>,

@@ -22,11 +22,11 @@ struct Occurrence<'a> {
 }
 
 impl PrivateText {
-    /// Masks the sorted `hidden` ranges of a `text`. A mask is `${NAME}` where the text has the whole value of that
-    /// variable, which tells the reader more, and `***` elsewhere.
+    /// Masks the sorted `hidden` ranges of a `text`. Where the text has the whole value of a variable, the mask can be
+    /// `${NAME}`, which tells the reader more than the usual `***`.
     ///
     /// `secrets` are the hidden ranges that have a password or a token. `place` is where the stack file has the text.
-    /// If it is known, only the variables that are used there are named, and otherwise any variable of the stack.
+    /// If it is known, only the variables that are used there are named. Otherwise, none is named in `secrets`.
     pub fn with_variables(
         &self,
         text: &str,
@@ -38,7 +38,7 @@ impl PrivateText {
             return text.to_owned();
         }
 
-        // Find the values of variables that touch a hidden range. The rest of the text is shown as it is.
+        // Only the values that overlap a hidden range can get a name.
         let mut found = self.occurrences(text, place);
         found.retain(|it| overlaps_any(&it.range, &hidden));
         if place.is_none() {

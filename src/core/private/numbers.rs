@@ -15,14 +15,15 @@ const LOCAL_HOSTS: [&str; 3] = ["0.0.0.0", "127.0.0.1", "localhost"];
 /// A number of four or five digits in a command.
 pub(crate) struct ShortNumber<'a> {
     pub digits: &'a str,
-    /// Whether it follows an option such as `--port`, or is the port of an address.
+    /// Whether it follows an option such as `--port`, or is the port of a URL or of a host such as `localhost`.
     pub is_explained: bool,
 }
 
 /// Returns the numbers of four or five digits in a `command`, which can be a PIN. Longer ones are left to the general
 /// rule for private text.
 ///
-/// A number *is explained*, and so no PIN, if it is the port of an address or follows an option such as `--timeout`.
+/// A number *is explained*, and assumed to be no PIN, if it is the port of a URL or of a host such as `localhost`, or
+/// follows an option such as `--timeout`.
 pub(crate) fn in_command(command: &str) -> impl Iterator<Item = ShortNumber<'_>> {
     pieces::ranges(command).filter_map(|range| {
         let digits = &command[range.clone()];

@@ -159,9 +159,9 @@ impl WithheldText {
     /// Extends a `hidden` part of a text to the neighboring words that come from the same value of an env file that
     /// Git ignores. Returns the byte range of each such word.
     ///
-    /// With `DATA=/srv/walnut/8080`, this adds `8080` to a hidden `walnut`, because short numbers and common words
-    /// are not hidden on their own. The text need not have the whole value: Docker can cut it, as it does a mount at
-    /// each `:`.
+    /// With `DATA=/srv/walnut/8080`, this adds `8080` to a hidden `walnut`, because a short number or a common word may
+    /// not be hidden on its own. The text need not have the whole value: Docker can cut it, as it does a mount at each
+    /// `:`.
     pub fn rest_of_values(&self, text: &str, hidden: &Range<usize>) -> Vec<Range<usize>> {
         let mut found = Vec::new();
         // A value of one word has no neighbors to add.
@@ -196,7 +196,7 @@ impl WithheldText {
     /// Returns the byte ranges to mask in the `message` of a finding, because they quote a value from an env file
     /// that Git ignores. Only the values that are defined or used at the finding's `places` count.
     pub fn in_finding(&self, message: &str, places: &[Span]) -> Vec<Range<usize>> {
-        // A short match can be chance, unless the message has it in backticks.
+        // A short match can be chance, unless it follows a backtick.
         let is_quotation = |range: &Range<usize>| {
             message[..range.start].ends_with('`') || range.len() >= SHORTEST_REPEATED
         };
@@ -204,8 +204,8 @@ impl WithheldText {
         let mut found = Vec::new();
         for value in places.iter().flat_map(|it| self.values.at(*it)) {
             let needs_mask = if value.is_at_own_line {
-                // The finding is about the value's line in the env file, so even a common value is a quotation. Only
-                // `localhost` stays, because a finding about a call to it gives the value away anyway.
+                // The finding is about the value's line in the env file, so even a common value is a quotation.
+                // `localhost` is exempt, because a finding about a call to it gives the value away anyway.
                 value.text != "localhost"
             } else {
                 // Elsewhere, a common value such as `true` can be one of the message's own words. A *telling*
@@ -258,7 +258,7 @@ impl WithheldText {
     fn occurrences(&self, text: &str, value: &IgnoredValue) -> impl Iterator<Item = Range<usize>> {
         let own = &value.text;
         // `http://api:8080` reveals nothing if `api` is public, because `http` and short numbers are common to all
-        // stacks. A value that is only `8080` is still returned, and the caller decides whether to mask it.
+        // stacks. Being common is not enough for a value of one piece, such as `8080`: the caller decides about that.
         let is_value_public = move || {
             let has_several = value.pieces.len() > 1;
             pieces::ranges(own).all(|it| {
@@ -327,8 +327,8 @@ impl WithheldText {
             // The piece is private as a whole, or is the start of a private one that a message has cut off with `…`.
             std::iter::once(0..form.len()).collect()
         } else if forms.iter().any(|it| self.longer.contains(*it)) {
-            // `longer` has the pieces that contain a variable's value. Of `app-blue`, which comes from `app-${COLOR}`,
-            // only `blue` is private.
+            // `longer` has the pieces of which a variable has supplied a part. Of `app-blue`, which comes from
+            // `app-${COLOR}`, only `blue` is private.
             self.supplied_in(&lowercase).collect()
         } else if looks_generated(piece) && has_start(&self.keys, &lowercase) {
             // The start of a generated key is private too. Docker's error about a size quotes the value without the

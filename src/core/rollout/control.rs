@@ -140,9 +140,9 @@ impl<'a> RolloutRun<'a> {
         self.state.changes.push_back(Notification::NodeGone(node));
     }
 
-    /// Returns Swarm's error message if it refuses `spec`, because it is invalid or because another service has its
-    /// name or one of its published ports. `own` is the index of the service that is updated, or `None` for a new
-    /// one.
+    /// Returns Swarm's error message if it refuses `spec`, because it is invalid, a published port conflicts with
+    /// another service, or their names differ only in case. `own` is the index of the service that is updated, or
+    /// `None` for a new one.
     fn refusal(&self, spec: &ServiceSpec, own: Option<u32>) -> Option<String> {
         let mut refusals = validate::service(spec).into_iter().map(|it| it.to_string());
         // Ignore errors about an unknown `${NAME}`, because the real spec has a value in its place.
@@ -151,8 +151,8 @@ impl<'a> RolloutRun<'a> {
         }
 
         let mut others = self.possible_conflicts(spec, own);
-        // For speed, keep only the first of the services that publish the same ports, which is the one that the error
-        // names. Never drop one with the name of `spec`, because that causes another error.
+        // For speed, keep only the first of consecutive services that publish the same ports, because the error never
+        // names a later one. Never drop one whose name may conflict with that of `spec`.
         others.dedup_by(|(_, later), (_, earlier)| {
             later.endpoint_spec == earlier.endpoint_spec
                 && !later.name.eq_ignore_ascii_case(&spec.name)

@@ -8,7 +8,7 @@ use crate::rollout::run::RolloutRun;
 /// change.
 pub(super) struct CrashLoop {
     service: u32,
-    /// The number of calls to `is_outcome_final` since the update paused or completed.
+    /// The number of calls to `is_outcome_final` that found the update paused or completed, and its updater gone.
     moments: u32,
 }
 

@@ -53,7 +53,7 @@ impl RolloutRun<'_> {
     }
 
     /// Returns the slots of a replicated job that get a task now, so that up to `max_concurrent` tasks run until
-    /// `total_completions` have begun. `current` has the tasks that were created since its last update.
+    /// `total_completions` have begun. `current` has the tasks of the job's current version.
     fn slots_to_run(&mut self, mode: &JobMode, current: &[u32]) -> Vec<SlotOrNode> {
         let at_once = mode.max_concurrent.unwrap_or(1);
         let total = mode.total_completions.unwrap_or(at_once);

@@ -24,7 +24,7 @@ impl RolloutRun<'_> {
                 self.observe_task(task);
             }
             Notification::Deleted(task) => self.observe_deleted_task(task),
-            // A task that was held back, as by a restart delay, may start.
+            // The task is no longer held back, as by a restart delay. It can also have been deleted.
             Notification::Started(task) => self.notify_updater(task),
             Notification::Service(service) => _ = self.changed.insert(service),
             Notification::Removed(service) => _ = self.changed.remove(&service),
@@ -126,8 +126,8 @@ impl RolloutRun<'_> {
         }
     }
 
-    /// Does the work of Swarm's orchestrators: it replaces the tasks that have ended, and reconciles the services
-    /// that have changed. Returns whether there were any.
+    /// Does the work of Swarm's orchestrators: it handles the tasks that have ended or lost their node, and reconciles
+    /// the services that have changed. Returns whether there were any.
     pub(super) fn orchestrate(&mut self) -> bool {
         if self.ended.is_empty() && self.changed.is_empty() {
             return false;
@@ -182,7 +182,8 @@ impl RolloutRun<'_> {
         let version = self.state.services[record.service as usize].version;
         // A task of a global service can only be replaced on its own node.
         if let SlotOrNode::Node(node) = record.place {
-            // If that is drained, down or removed, the reaction to the node's change shuts the task down or deletes it.
+            // If that is drained, down or removed, the task is shut down or deleted elsewhere, as by
+            // `reconcile_global`.
             let Some(machine) = self.state.node(node).filter(|it| !is_lost(Some(it))) else {
                 return;
             };

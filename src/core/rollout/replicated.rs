@@ -23,7 +23,7 @@ struct Scaling {
     surplus: Vec<UpdateSlot>,
     /// The free slots that get a task, which are those with the lowest numbers.
     added: Vec<SlotOrNode>,
-    /// The ended tasks of the slots that remain free.
+    /// The tasks of the slots that remain free. They were told to stop, but may still be running.
     leftovers: Vec<u32>,
 }
 
@@ -43,7 +43,7 @@ impl RolloutRun<'_> {
         for place in added {
             self.state.create(service, place, TaskState::Running);
         }
-        // These tasks have ended, and their slots stay empty.
+        // These tasks were told to stop, and their slots stay empty.
         for task in leftovers {
             self.state.delete(task);
         }
@@ -55,8 +55,7 @@ impl RolloutRun<'_> {
     /// Decides which slots a service keeps, gives up and adds to reach its number of replicas.
     ///
     /// A slot is the number in a task's name, such as the 2 of `web.2`. With tasks in slots 1 and 3, `replicas: 3`
-    /// keeps both and adds slot 2. `leftovers` are the ended tasks of slots that stay free, which the caller
-    /// deletes.
+    /// keeps both and adds slot 2. `leftovers` are the tasks of slots that stay free, which the caller deletes.
     fn scaling(&self, service: u32) -> Scaling {
         let places = &self.state.services[service as usize].places;
         let as_occupied_slot = |(&place, tasks): (&SlotOrNode, &Vec<u32>)| {

@@ -50,7 +50,7 @@ pub(super) struct Delay {
 impl RolloutRun<'_> {
     /// Shuts down a task, and creates its replacement if the restart policy allows it.
     pub(super) fn restart(&mut self, task: u32) {
-        // The task is still waiting for its own delayed start. `start_if_due` restarts it after that wait.
+        // The task is still waiting for its own delayed start, so the restart is left to `start_if_due`.
         if let Some(delay) = self.restarts.delays.get_mut(&task) {
             delay.is_over = true;
             return;

@@ -217,7 +217,7 @@ impl<'a> RolloutRun<'a> {
             while let Some(change) = self.state.changes.pop_front() {
                 self.observe(change);
             }
-            // As in Swarm, each change postpones the next run of the scheduler a little.
+            // As in Swarm, changes postpone the next run of the scheduler a little, up to a limit.
             if had_changes {
                 self.debounce();
             }
@@ -258,8 +258,8 @@ impl<'a> RolloutRun<'a> {
         let indexes = 0..self.state.services.len() as u32;
         let services = indexes.map(|index| self.take_course(index, end)).collect();
 
-        // `settled` is set if this is one of many simulations that each update a single service. For speed, those
-        // skip copying the node names, unless a global service needs them to name its tasks.
+        // `settled` is set if this is one of many simulations that each create or update a single service. For speed,
+        // those skip copying the node names, unless a global service needs them to name its tasks.
         let world = self.state;
         let nodes =
             if world.settled.is_none() || world.services.iter().any(RolloutService::is_on_nodes) {
@@ -280,9 +280,9 @@ impl<'a> RolloutRun<'a> {
 
     /// Returns the summary of the service with this index, once the simulation has ended at the time `end`.
     ///
-    /// `service.course` has the counts that were collected along the way. This adds the final state: the tasks that are
-    /// `left`, those for which the update is `stuck`, and in `last`, the state and image of each task that should be
-    /// running.
+    /// `service.course` has the counts that were collected along the way. This adds the final state, such as the tasks
+    /// that are `left`, those for which the update is `stuck`, and in `last`, the state and image of each task that was
+    /// not told to stop.
     fn take_course(&mut self, index: u32, end: u64) -> RolloutSummary {
         let stuck = self.stuck_tasks(index);
         let RolloutState { services, tasks, names, .. } = &mut self.state;

@@ -126,7 +126,7 @@ impl RolloutRun<'_> {
         let demand = &world.versions[record.version as usize].demand;
         let live = &world.services[record.service as usize].live;
         if let Some(filter) = world.state.first_refusal(demand, live, at) {
-            // The message counts the refusing nodes, as in `insufficient resources on 1 node`.
+            // The filter's `explain` takes the number of refusing nodes, as in `insufficient resources on 1 node`.
             world.explain(task, &(FILTERS[filter].explain)(1).into());
             return;
         }

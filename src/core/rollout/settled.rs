@@ -65,8 +65,9 @@ impl<'a> Settled<'a> {
     /// Prepares to simulate many single updates in a swarm whose tasks run as `schedule` has placed them. `cluster`
     /// must be the one for which it was computed.
     ///
-    /// A service that has all its tasks can't change while another one is updated, so only its reservations are
-    /// kept. The others, such as one with pending tasks, are *unsettled*, and are simulated with the updates.
+    /// A service that has all its tasks can't change while another one is updated, so only its reservations are kept.
+    /// One that can change, as with pending tasks, is *unsettled*, and is simulated with the updates that may affect
+    /// it.
     pub fn new(
         cluster: &'a Cluster,
         schedule: &'a Schedule<'a>,
@@ -126,8 +127,8 @@ impl<'a> Settled<'a> {
         let service = SettledService { spec: scheduled.spec, demand, live, tasks };
         // The number of tasks, if the service has exactly those that it should have. It is `None` for a job.
         let complete_slots = service.slots(self.cluster);
-        // A job does not progress during another service's update, and an ended task may never be replaced, as with
-        // `condition: none`. Such a service can only change if it has a pending task.
+        // Assume that a job, or a service with an ended task, only changes during another service's update if it has a
+        // pending task. An ended task may never be replaced, as with `condition: none`.
         let may_end = scheduled.spec.mode.is_job()
             || scheduled.tasks.iter().any(|it| it.fate == TaskDisposition::Ended);
         let is_settled = complete_slots.is_some() || (may_end && scheduled.pending() == 0);
@@ -236,7 +237,7 @@ impl<'a> Settled<'a> {
     }
 
     /// Selects the services that must be simulated for an update of the one with the index `own`: that service, those
-    /// that can change by themselves, and those whose pending tasks may take the room that it frees.
+    /// in `unsettled`, and those in `queues` whose pending tasks may take the room that it frees.
     ///
     /// The others are left out for speed. To break ties as a full simulation would, the random numbers that they
     /// would draw are skipped. Each selected service has the count to skip before it, and the second result is the

@@ -246,8 +246,8 @@ impl<'a> RolloutState<'a> {
         self.starts.push((node, state));
 
         let owner = &mut self.services[service as usize];
-        // Add the task to the service's counts at time 0. It is *alive* if it has a node and has not ended, even if it
-        // is still starting.
+        // Add the task to the service's counts at time 0. It is *alive* from `Assigned` through `Running`, so also
+        // while it is still starting.
         if self.tasks[task as usize].occupies() {
             owner.count_alive(true);
         }
@@ -454,8 +454,8 @@ impl RolloutState<'_> {
         task
     }
 
-    /// Sets the state that the managers want a task to reach, such as `Shutdown`. Records and announces the change,
-    /// if it is one.
+    /// Sets the state that the managers want a task to reach, such as `Shutdown`, unless the task is deleted. Records
+    /// and announces the change, if it is one.
     pub(super) fn set_desired_state(&mut self, task: u32, desired: TaskState) {
         let record = &mut self.tasks[task as usize];
         if record.desired == desired || record.is_deleted {

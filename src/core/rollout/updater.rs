@@ -167,7 +167,7 @@ impl RolloutRun<'_> {
         if let Some(&worker) = updater.awaited.get(&task) {
             updater.ready.push_back(worker);
         }
-        // A task that this update has created counts as a failure if it ends, whatever its exit code is. With
+        // A task that this update has created can count as a failure if it ends, whatever its exit code is. With
         // `failure_action: continue`, failures have no effect.
         if record.is_over()
             && updater.action != FailureAction::Continue
@@ -192,7 +192,7 @@ impl RolloutRun<'_> {
     /// The updater hands each slot to a *worker*, which is one of its `parallelism` concurrent jobs. When all slots
     /// are done, it watches the new tasks for the `monitor` period.
     fn step(&mut self, updater: &mut Updater) -> bool {
-        // While the workers finish their last slots, failures stay queued for the `monitor` period that follows.
+        // While the workers finish their last slots, failures stay queued for the `monitor` period, if one follows.
         if updater.phase != UpdatePhase::Finishing
             && let Some(task) = updater.failures.pop_front()
         {
@@ -200,7 +200,7 @@ impl RolloutRun<'_> {
             return true;
         }
 
-        // The task that this worker waits for has changed.
+        // This worker has just begun to wait for a task, or that task has changed.
         if let Some(worker) = updater.ready.pop_front() {
             self.work(updater, worker);
             return true;
@@ -369,7 +369,7 @@ impl<'a> Updater<'a> {
 
 impl RolloutRun<'_> {
     /// Sets the status with which an update ends, such as `update paused`. `failed` is the task that caused that, if
-    /// any. A rollback also restores the previous spec.
+    /// any. The outcome `RolledBack` also restores the previous spec.
     fn conclude(&mut self, service: u32, outcome: UpdateEnd, failed: Option<u32>) {
         let record = &mut self.state.services[service as usize];
         let restored = if outcome == UpdateEnd::RolledBack {
@@ -447,7 +447,7 @@ impl RolloutRun<'_> {
 
         let last_stopped = self.stop_all(&blockers);
         let Some((task, state)) = awaited else { return self.pause_worker(updater, worker) };
-        // Start the task without a restart delay, but after the old one has stopped if `stops_first` is set.
+        // Start the task without a restart delay. With `stops_first`, it waits up to a minute for the old one to stop.
         self.delay(last_stopped, task, 0, stops_first);
         updater.wait_for(worker, task, state);
     }

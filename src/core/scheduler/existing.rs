@@ -138,7 +138,7 @@ pub(super) fn enforce(cluster: &Cluster, services: &mut [(&Demand, &mut Vec<Exis
     }
 
     for (node, tasks) in cluster.nodes.iter().zip(by_node) {
-        // A paused node keeps its tasks, and the orchestrator moves those of a drained one.
+        // A paused node keeps its tasks, and those of a drained one are left to the orchestrator.
         if node.availability.value != Availability::Active {
             continue;
         }

@@ -456,7 +456,7 @@ impl Shortlist<'_, '_, '_> {
 
         for rank in nodes.ranks() {
             self.consider(rank);
-            // Counting ties and shuffling both need all remaining nodes, so only `First` can stop early.
+            // Counting ties and shuffling both need all remaining nodes, so only `First` can leave this loop early.
             if self.missing == 0 && matches!(sampling, Sampling::First) {
                 return;
             }

@@ -78,8 +78,8 @@ fn sort_best(ranks: &mut [Rank], count: usize) {
 
 /// Sorts the nodes from best to worst, and lets the exhaustive search decide between equally good ones.
 ///
-/// That search tries every option of each decision, so this asks for as few as possible: which of the equal nodes get
-/// tasks, and only if it can matter, in which order.
+/// That search tries every option of each decision, so this asks for few: which of the equal nodes get tasks, and in
+/// which order, unless that is certain not to matter.
 fn arrange_ties(nodes: &mut [u32], group: &mut TaskGroup) {
     nodes.sort_by_key(|&node| group.key(node));
     let keys: Vec<NodeSortKey> = nodes.iter().map(|&node| group.key(node)).collect();
@@ -169,8 +169,8 @@ impl PreferenceLeaf {
             }
         }
 
-        // `ranked` has the best nodes, one for each task. `outside` counts those that were cut off although they tie
-        // with the worst of them, so they are alternatives to the last set only.
+        // `ranked` has the best nodes, at most one for each task. `outside` counts those that were cut off although
+        // they tie with the worst of them, so they are alternatives to the last set only.
         let mut sets = self.ranked.chunk_by(|a, b| a.key == b.key).peekable();
         while let Some(equals) = sets.next() {
             let is_worst = sets.peek().is_none();

@@ -213,7 +213,7 @@ impl<'a> NodeLossSimulator<'a> {
             return;
         }
 
-        // A node is eligible if it passes the filters that don't depend on its load, such as constraints.
+        // A remaining node is eligible if it passes the filters that don't depend on its load, such as constraints.
         let filter_results = self.run.state.filter_results(&entry.demand);
         let mut nodes = filter_results.first_failure.iter().zip(&self.run.state.lost);
         let has_eligible_node =
@@ -227,7 +227,7 @@ impl<'a> NodeLossSimulator<'a> {
     fn restore(&mut self, lost: &[u32], lost_tasks: &BTreeMap<usize, Vec<usize>>) {
         for &node in lost {
             self.run.state.lost[node as usize] = false;
-            // The cache has recorded that the lost node refuses every task.
+            // The cache may have recorded that the lost node refuses every task.
             self.run.state.rejection_cache.touch(node);
         }
 
@@ -270,8 +270,8 @@ impl<'a> NodeLossSimulator<'a> {
     }
 }
 
-/// Whether a service may gain or lose tasks even if none of its nodes is lost. Such a service must be reconciled in
-/// full for every simulated loss.
+/// Whether a service may gain or lose tasks even if none of its nodes is lost, or has a slot with several live tasks.
+/// Such a service must be reconciled in full for every simulated loss.
 fn is_unsettled(run: &mut SchedulerRun, index: usize) -> bool {
     let SchedulerService { spec, demand, old, live, .. } = &run.services[index];
     let work = orchestrate::work(spec, demand, old, run.cluster, MAX_TASKS);
