@@ -78,7 +78,7 @@ fn replicated(spec: &ServiceSpec, old: &[ExistingTask], replicas: u64, room: u64
         }
     }
 
-    // A task that has ended or lost its node is replaced in the same slot, unless that has another live task.
+    // A slot that `waits` for a replacement is filled again, unless it has another live task.
     let restarted = slots.iter().filter(|(_, slot)| slot.waits && slot.live.is_empty());
     work.slots = restarted.map(|(&number, _)| number).collect();
 
@@ -97,14 +97,14 @@ fn replicated(spec: &ServiceSpec, old: &[ExistingTask], replicas: u64, room: u64
 /// Groups the existing tasks of a replicated service by slot, such as the 2 of `web.2`. Returns only the slots that
 /// count toward `replicas`.
 ///
-/// A slot also counts without a *live* task, when its task has ended or lost its node. It then `waits` for a
+/// A slot can also count without a *live* task, when its task has ended or lost its node. It then `waits` for a
 /// replacement, or stays empty if the restart policy forbids one.
 fn occupied_slots(spec: &ServiceSpec, old: &[ExistingTask]) -> BTreeMap<u64, Slot> {
     let mut slots: BTreeMap<u64, Slot> = BTreeMap::new();
     for (index, task) in old.iter().enumerate() {
         let restarts = is_restarted(spec, task.state);
-        // A task that was told to stop frees its slot. With `condition: none`, it keeps it until it is removed, because
-        // filling the slot would be a restart.
+        // A task that was told to stop frees its slot. If it is not restarted, as with `condition: none`, it keeps the
+        // slot until it is marked for removal, because filling the slot would be a restart.
         let frees_slot = task.desired == TaskState::Remove || (!task.is_wanted() && restarts);
         if frees_slot {
             continue;

@@ -52,11 +52,12 @@ impl RejectionCache<'_> {
 }
 
 impl<'a> State<'a> {
-    /// Starts caching which filter rejects each node for tasks with this `demand`, so that retrying a pending task
-    /// only has to check the nodes that have changed. Does nothing if the demand is already cached.
+    /// Starts caching which filter rejects each node for tasks with this `demand`, so that retrying a pending task only
+    /// has to check the nodes that have changed. Does nothing if the demand has cluster volumes, or its fingerprint is
+    /// already cached.
     pub(crate) fn cache_rejections(&mut self, demand: &Demand<'a>) {
         let key = demand.fingerprint();
-        // Attaching a cluster volume on one node affects all others, so such results can't be cached by node.
+        // Attaching a cluster volume on one node can affect the others, so such results can't be cached by node.
         if !demand.volumes.is_empty() || self.rejection_cache.entries.contains_key(&key) {
             return;
         }

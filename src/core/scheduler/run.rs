@@ -478,8 +478,8 @@ impl<'a> SchedulerService<'a> {
 
     /// Tries once to place the pending replicas of the service, and returns whether any found a node.
     ///
-    /// Swarm places them together, unless they arrive `one_by_one`, as in a rolling update. `counts_ties` records for
-    /// each task how many other nodes were equally good.
+    /// If they arrive `one_by_one`, only the next one is tried. Otherwise they are placed together, and `counts_ties`
+    /// records for each task how many equally good nodes received fewer tasks.
     fn place_group(
         &mut self,
         state: &mut State<'a>,

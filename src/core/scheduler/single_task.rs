@@ -22,8 +22,8 @@ impl<'a> State<'a> {
     /// `live` counts, and then with the fewest tasks in total. Placement preferences first narrow the choice, as to one
     /// zone.
     ///
-    /// This is a fast path for rolling updates, which place one task at a time. `DENSE` and `SPARSE` only choose the
-    /// quickest way to find that node.
+    /// This is a fast path for a group of one task, which is common in rolling updates. `DENSE` and `SPARSE` only
+    /// choose how to find that node.
     ///
     /// Returns `None` if no node fits or this can't decide, as when Swarm might choose a node in `fails`, on which the
     /// service has often failed. The caller must then use the general algorithm.

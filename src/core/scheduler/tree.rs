@@ -48,8 +48,8 @@ impl PreferenceTree {
     /// Records where Swarm could have chosen another node: which nodes received more tasks than equally good ones.
     /// Those can be in the same leaf of the preference tree, such as one zone, or in a branch that was equally good.
     pub(super) fn record_ties(&self, group: &mut TaskGroup) {
-        // Sum the new tasks and the nodes with room for each branch. Children come after their parents, so go
-        // backwards.
+        // Sum the new tasks and the nodes with room for each branch, out of the nodes that its leaves have ranked.
+        // Children come after their parents, so go backwards.
         let mut gains = vec![PlacementTotals::default(); self.leaves.len()];
         for (at, leaf) in self.leaves.iter().enumerate().rev() {
             let own = leaf.gain(group);

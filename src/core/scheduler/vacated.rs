@@ -14,8 +14,8 @@ pub(crate) struct VacatedNodes<'a> {
 }
 
 impl<'a> VacatedNodes<'a> {
-    /// Previews the nodes of the tasks in `gone` as they will be once those have stopped, without changing `state`.
-    /// Each task must have been placed with `demand`.
+    /// Previews the free resources and ports of the nodes of the tasks in `gone` once those have stopped, without
+    /// changing `state`. Each task must have been placed with `demand`.
     pub(crate) fn of(
         state: &'a State<'a>,
         demand: &Demand<'a>,

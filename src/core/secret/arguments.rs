@@ -70,10 +70,10 @@ fn by_option(
         return true;
     }
 
-    // What remains is an option whose value is the next word. After a single dash, `-password` is a name, but `-pw` may
-    // be two switches.
+    // What remains is an option that can only have its value in the next word. After a single dash, `-password` is a
+    // name, but `-pw` may be two switches.
     let is_name = is_long || name.len() > 3;
-    // `level` is how strongly the name suggests a credential.
+    // `level` is how strongly the option suggests a credential.
     let (level, is_credential) = match name {
         // `--auth` takes a token in some programs, and a method such as `ldap` in others, so its value decides.
         "auth" => (level_of_auth(next.map_or("", |it| &it.text)), true),
@@ -200,7 +200,7 @@ fn place_of_password(text: &str) -> Option<Range<usize>> {
     let is_number = |it: &str| !it.is_empty() && it.bytes().all(|byte| byte.is_ascii_digit());
     let is_user = user.starts_with(|it: char| it.is_ascii_lowercase())
         && user.bytes().all(|it| it.is_ascii_alphanumeric() || b"_-".contains(&it));
-    // Other arguments have colons too. Their second field is a port, as in `db:5432:5432`, a path or a list of options.
+    // Other arguments have colons too. Their second field can be a port, as in `db:5432:5432`, a path or options.
     let may_be_password =
         password.len() > 2 && !is_number(password) && !password.contains(['/', '=', ',']);
     let start = user.len() + 1;

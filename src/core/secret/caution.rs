@@ -22,9 +22,9 @@ const LONGEST_NAME: usize = 100;
 /// The maximum length of a line that is parsed as a command, in bytes.
 const LONGEST_LINE: usize = 8192;
 
-/// Returns the byte ranges to mask: each value that follows a credential's name on the same line,
-/// ignoring brackets, quotes and YAML tags in between. The text is not parsed, so this also works on
-/// invalid YAML, such as `DB_PASSWORD: [hunter2`.
+/// Returns the byte ranges to mask: the values that follow a credential's name on the same line and may be secret.
+/// Brackets, quotes and YAML tags in between are ignored. The text is not parsed, so this also works on invalid YAML,
+/// such as `DB_PASSWORD: [hunter2`.
 pub fn suspects(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     let mut searched_to = 0;
@@ -186,8 +186,8 @@ pub fn in_variable(name: &str, value: &str) -> Vec<Range<usize>> {
 
     // Tokens and the passwords in URLs are recognized by their format, under any name.
     let mut found = shapes(value);
-    // Options, connection strings and JSON have names of their own, as in `-Ddb.password=…`. Parsing them is only
-    // worthwhile if the value has a keyword such as `password`.
+    // Options, connection strings and JSON have names of their own, as in `-Ddb.password=…`. They are parsed only if
+    // the value has a keyword such as `password`.
     if value.contains(['=', ' ', '{']) {
         let mut has_keyword = false;
         each_keyword(value, |_| has_keyword = true);
@@ -204,7 +204,7 @@ pub fn in_variable(name: &str, value: &str) -> Vec<Range<usize>> {
 /// Returns the byte ranges of the credentials in a text whose lines may be commands, such as the invalid YAML
 /// `test: ["redis-cli", "-a", "hunter2"`.
 pub fn in_commands(text: &str) -> Vec<Range<usize>> {
-    // With a space for each sign of YAML or a shell, a list reads as a command line, and the offsets stay valid.
+    // With spaces for brackets, quotes, commas and the like, a list reads as a command line at the same offsets.
     let is_syntax = |c: char| "[]{}\"',@*&!%$".contains(c);
     let plain: String = text.chars().map(|c| if is_syntax(c) { ' ' } else { c }).collect();
 
@@ -235,14 +235,14 @@ fn is_name(byte: u8) -> bool {
 fn value_after(text: &str, end: usize, is_option: bool) -> Option<Range<usize>> {
     let line = &text[end..];
     let skip_gap = |from: usize| {
-        // The YAML may be malformed, so any of its punctuation can stand between the name and the value.
+        // The YAML may be malformed, so signs such as `[` and `&` can stand between the name and the value.
         let is_gap = |c: char| matches!(c, ' ' | '\t') || "\"'[]{},:=!@*&%|>?\\".contains(c);
         line[from..].find(|c| !is_gap(c)).map(|it| from + it)
     };
 
     let mut start = skip_gap(0)?;
     let between = &line[..start];
-    // An option needs no `:` or `=`, as in `--password hunter2`. After any other name, such a word is only prose.
+    // An option needs no `:` or `=`, as in `--password hunter2`. After any other name, such a word counts as prose.
     let has_value = between.contains([':', '=']) || (is_option && start > 0);
     if !has_value {
         return None;

@@ -60,15 +60,15 @@ impl LeakCollector {
             return self.take(range, None);
         }
 
-        // What has the format of a token or key is taken to be real, whatever words it contains.
+        // A token or private key keeps the gravity that its detector gave it, whatever words it contains.
         let has_secret_format = matches!(found.kind, LeakKind::Token { .. } | LeakKind::PrivateKey);
         let gravity = if has_secret_format {
             found.gravity
         } else if is_stand_in(&found, &written.text) {
-            // The value shows that it is not real, as `fake_api_key` does.
+            // The value or its surroundings show that it is not real, as the words of `fake_api_key` do.
             LeakSeverity::Placeholder
         } else if in_default && is_sample(value) {
-            // A default such as `${PASSWORD:-changeme}` is only an example.
+            // A default such as `${PASSWORD:-changeme}` is probably an example.
             found.gravity.min(LeakSeverity::Minor)
         } else {
             found.gravity

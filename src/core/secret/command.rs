@@ -144,8 +144,8 @@ fn password(option: &str, word: &UnquotedWord, part: &Range<usize>) -> Option<Le
 /// Describes a credential at the byte range `part` of a command's `word`, together with the index of the list item that
 /// has the word.
 ///
-/// `name` is the option or variable that passes it, or [`NO_OPTION`] if only its position gives it away. `level` says
-/// how strongly that suggests a credential, and `gravity` how harmful the leak is.
+/// `name` is what passes it, such as an option or a variable, or [`NO_OPTION`] if only its position gives it away.
+/// `level` says how strongly that suggests a credential, and `gravity` how harmful the leak is.
 pub(super) fn hit(
     name: &str,
     word: &UnquotedWord,

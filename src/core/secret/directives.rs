@@ -60,7 +60,7 @@ fn in_redis_users(text: &str) -> Vec<Range<usize>> {
 
 /// Finds the passwords in directives of Redis, such as `requirepass PASSWORD` and `sentinel auth-pass MASTER PASSWORD`.
 fn in_redis_directives(text: &str) -> Vec<Range<usize>> {
-    // Returns the end of each occurrence of a keyword that is not just the start of a longer name.
+    // Returns the end of each occurrence of a keyword that a space, comma, quote or line break follows.
     let after = |keyword: &'static str| {
         memmem::find_iter(text.as_bytes(), keyword)
             .map(move |at| at + keyword.len())

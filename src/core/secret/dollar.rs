@@ -58,8 +58,8 @@ pub(super) fn is_stray(text: &str, at: usize) -> bool {
         return follows_text || name_sensitivity(name) == NameSensitivity::None;
     }
 
-    // An ordinary name is a part of a password only in the middle of a word, as in `pa$word`. Even there, a name with a
-    // keyword such as `password` is meant as a variable.
+    // An ordinary name counts as a part of a password only in the middle of a word, as in `pa$word`. Even there, a name
+    // with a keyword such as `password` is taken for a variable.
     follows_text
         && !is_composed_on_purpose(before, name)
         && name_sensitivity(name) == NameSensitivity::None

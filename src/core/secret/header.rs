@@ -38,7 +38,7 @@ pub(super) fn find(written: &InterpolatedText, found: &mut LeakCollector) {
             let rest = &text[from..];
             let gap = rest.find(|it: char| !is_between(it)).unwrap_or(rest.len());
             let value = &rest[gap..];
-            // Without a scheme such as `Bearer`, the word is only prose, as in "Authorization by roles".
+            // Without a scheme such as `Bearer`, the word may be prose, as in "Authorization by roles".
             if (1..=MAX_GAP).contains(&gap) && split_scheme(value).is_some() {
                 // The value ends with its line, or with the string that it is in.
                 let line = value.split(['"', '\'', '\n', '\\', '`']).next();

@@ -21,7 +21,8 @@ use std::ops::Range;
 /// The maximum length of a line to check, in bytes. Longer lines are data, not settings.
 const LONGEST: usize = 8192;
 
-/// Finds the credentials that a name reveals in a config file, env file or script, such as `password = hunter2`.
+/// Finds the credentials that a name or a position reveals in a config file, env file or script, such as
+/// `password = hunter2`.
 ///
 /// `written` is the text with its variables replaced. For a shell script, `script` says which parts are data, not code.
 pub(super) fn find(
@@ -31,7 +32,7 @@ pub(super) fn find(
     found: &mut LeakCollector,
 ) {
     let text: &str = &written.text;
-    // If the text is JSON, `json::find` searches all of it and returns `true`.
+    // If the text looks like JSON and has keys, `json::find` searches all of it and returns `true`.
     if context == Context::Config && json::find(&(0..text.len()), written, found) {
         return;
     }
@@ -179,8 +180,8 @@ impl<'a> Reader<'a> {
 
     /// Finds the credentials in the settings of the line at `range`.
     ///
-    /// Shell code can look like a setting, as the call `read_token vault2` does. What is found there is a *lookalike*,
-    /// which is masked in output, but not reported.
+    /// Shell code can look like a setting, as the call `read_password vault2` does. What is found in such a call is a
+    /// *lookalike*, which is masked in output, but not reported.
     fn line(&mut self, range: Range<usize>, found: &mut LeakCollector) {
         let text: &'a str = &self.written.text;
         let range = trimmed(text, range, &[]);
@@ -303,9 +304,9 @@ pub(super) fn is_comment(line: &str) -> bool {
 }
 
 /// Returns the name and the value's byte range of each setting in the line at `range`, which must start after any
-/// prefix such as `export `. The format of a config file is not known, so each syntax is tried.
+/// prefix such as `export `. The format of a config file is not known, so several syntaxes are tried.
 ///
-/// Returns `None` if none fits. The line can then only be a [`directive`], such as `requirepass hunter2`.
+/// Returns `None` if the line should be tried as a [`directive`] instead, such as `requirepass hunter2`.
 fn settings(
     text: &str,
     range: Range<usize>,
@@ -349,7 +350,7 @@ fn without_prefix(line: &str) -> &str {
 }
 
 /// Parses `name = value`, with any of `separators` between the two, into the name and the byte range of the unquoted
-/// value. Returns `None` if the text before the separator can't be a name.
+/// value. Returns `None` if there is no separator, or the text before it can't be a name.
 fn setting<'a>(
     text: &'a str,
     range: Range<usize>,

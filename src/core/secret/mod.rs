@@ -157,7 +157,7 @@ pub(crate) fn find_in_words(words: &[&str]) -> Vec<(usize, Leak)> {
         }
     }
 
-    // Others depend on the arguments before them, as in `["redis-cli", "-a", "hunter2"]`.
+    // Others can depend on the arguments around them, as in `["redis-cli", "-a", "hunter2"]`.
     let texts: Vec<&str> = written.iter().map(|it| &*it.text).collect();
     for (item, hit) in command::in_words(&texts) {
         if let Some(written) = written.get(item) {

@@ -229,7 +229,7 @@ pub fn may_name_password(name: &str) -> bool {
     let has_any = |before: &[&str], list: &str| list.split(' ').any(|it| before.contains(&it));
     match &words[..] {
         [.., "phrase"] | [.., "community", "string"] | ["community"] => true,
-        // These words need a qualifier: a `COUNTRY_CODE` is no password.
+        // Otherwise, these words need a qualifier: a `COUNTRY_CODE` is no password.
         [before @ .., "code" | "codes"] => has_any(before, BEFORE_CODE),
         [before @ .., "community"] => has_any(before, BEFORE_COMMUNITY),
         _ => false,
@@ -320,7 +320,7 @@ fn keywords() -> &'static Prefilter {
         let mut words: Vec<&str> = listed.chain(endings).collect();
         for (row, ..) in PATTERNS.iter().filter(|(.., level)| *level > NameSensitivity::None) {
             // A name that fits a row such as `primary key|keys` has all of its words, so one is enough. The longest
-            // gives the fewest false matches, and a word with alternatives is as long as the shortest of them.
+            // tends to give the fewest false matches. A word with alternatives is as long as the shortest of them.
             let length = |it: &&str| it.split('|').map(str::len).min();
             let longest = row.split(' ').max_by_key(length).unwrap_or_default();
             words.extend(longest.split('|'));

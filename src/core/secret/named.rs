@@ -151,7 +151,7 @@ fn is_ordinary_setting(name: &str, level: NameSensitivity, value: &str) -> bool 
         return true;
     }
     match level {
-        // The value is the name of a Docker secret, or a quantity as in `TOKEN_BUDGET=4000`.
+        // The value is the name of a Docker secret, or a quantity as in `SUMMARY_TOKENS=128000`.
         NameSensitivity::Secret => {
             names_secret(name, value) || (is_number(value.trim()) && is_amount(name))
         }

@@ -31,7 +31,7 @@ pub(super) fn find(
     let query_start = text.find('?').map_or(text.len(), |it| it + 1);
     // The separator is not known, so each is tried with its minimum of pairs. The first that yields any wins.
     let splittings = [
-        // As in `Server=db;Password=…`. A known list with a single pair is left to the next row.
+        // As in `Server=db;Password=…`. A known list needs no lower minimum here, because the next row has it.
         (settings(text), 2),
         // As in the mount options `username=ann,password=…`.
         (pieces(text, 0, |it| it == ','), min_pairs),
@@ -92,7 +92,7 @@ fn with_colons(range: &Range<usize>, written: &InterpolatedText, found: &mut Lea
 }
 
 /// Parses the `name=value` at the range `piece` of a connection string into the name and the byte range of the unquoted
-/// value. Returns `None` if the text before the `=` can't be a name.
+/// value. Returns `None` if there is no `=`, or the text before it can't be a name.
 fn pair(text: &str, piece: Range<usize>) -> Option<(&str, Range<usize>)> {
     const MAX_NAME_LENGTH: usize = 59;
 
@@ -144,7 +144,7 @@ fn settings(text: &str) -> Vec<Range<usize>> {
 /// Measures a value of a connection string that is in quotes or braces, and so can contain a `;`, as in `Pwd={a;b};`.
 ///
 /// `text` starts after the `=`. Returns the offset of the `;` that follows the value, or the length of `text` for the
-/// last one. Returns `None` if the value is not quoted as a whole.
+/// last one. Returns `None` if the value is not quoted as a whole, or is too long.
 fn quoted_length(text: &str) -> Option<usize> {
     /// The most bytes of a value that are examined.
     const LONGEST: usize = 512;

@@ -104,7 +104,7 @@ pub(super) fn has_room<'s, 'a: 's>(
     distinct.all(|competitor| {
         let filters = state.filter_results(competitor.demand);
         let is_ineligible = |&node: &usize| filters.first_failure[node] != ADMITTED;
-        // The service is safe if the others can't fill all its nodes, or if it can't run on a crowded node anyway.
+        // The service is safe if the new tasks can't fill all its nodes, or if it can't run on a crowded node anyway.
         competitor.always_finds_node(total, &mut state) || crowded.iter().all(is_ineligible)
     })
 }

@@ -91,7 +91,7 @@ impl<'a> SearchSpace<'a> {
         // Drop the swarm's other services, which follow. Their tasks remain in `state`.
         services.truncate(specs.len());
 
-        // Only the order of the services with new tasks can matter.
+        // Vary the order of the services with missing tasks. `search_with_updates` adds those with replaced tasks.
         let mut active: Vec<_> =
             (0..specs.len()).filter(|&it| services[it].pending() > 0).collect();
         if options.deploy == Deploy::Together {
@@ -196,7 +196,8 @@ impl<'a> SearchSpace<'a> {
             return PlacementSearch::default();
         }
 
-        // A routine release, in which each new task fits where the old one ran, is only searched if it gets stuck.
+        // A routine release, which only replaces tasks and keeps their requirements, is searched only if the default
+        // order leaves tasks pending.
         let default_pending = simulate(SchedulingTrial::DEFAULT);
         if only_replaces && default_pending.is_empty() {
             return PlacementSearch::default();

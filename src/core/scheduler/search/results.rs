@@ -207,14 +207,14 @@ impl PlacementSearch {
     /// an unlucky order of the services or choice of nodes wastes it.
     pub fn services_at_risk(&self) -> &BTreeSet<usize> {
         self.services_at_risk.get_or_init(|| {
-            // The *unbeaten* results are the best ones, in which no service can gain without another one losing. A task
-            // that is pending in one of them lacks room, and not luck.
+            // A result is *unbeaten* if no other one helps a service without harming another. Assume that a task that
+            // is pending in such a result lacks room, and not luck.
             let unbeaten = self.unbeaten_results();
             let without_room: BTreeSet<usize> =
                 unbeaten.iter().flat_map(|result| result.pending_services()).collect();
 
             // If only one of `api` and `web` fits, the unbeaten results differ in which one is pending. Their stack
-            // then needs more room than there is, so none of its services is merely unlucky.
+            // then counts as overfull, and none of its services as merely unlucky.
             let competing = without_room.iter().filter(|&&index| {
                 unbeaten.iter().any(|it| it.pending_of(index) != unbeaten[0].pending_of(index))
             });
