@@ -76,7 +76,7 @@ fn why(service: &PlannedService, schedule: &Schedule, scheduled: &Scheduled) -> 
         why.full = pending::grouped(full.iter().map(|it| schedule.verdict(scheduled, it.node)));
     }
 
-    // If the deploy keeps every running task, they are simply where they were before it.
+    // If no task that runs after the deploy is new, they are simply where they were before it.
     let mut running = service.tasks.iter().filter(|it| is_running(it)).peekable();
     why.stays = running.peek().is_some() && running.all(|it| it.fate == TaskDisposition::Kept);
     why
@@ -149,7 +149,7 @@ fn spread(
 /// Counts the tasks for each value of the label in a preference such as `spread: node.labels.zone`.
 ///
 /// Nodes with the same labels and other properties are of one kind. `kinds` has one node of each, with the number of
-/// tasks on all of them, or `None` if none of them is eligible.
+/// tasks on the eligible ones, or `None` if none of them is eligible.
 fn spread_over(preference: &Preference, kinds: &[(&Node, Option<usize>)]) -> Spread {
     let mut values: BTreeMap<String, usize> = BTreeMap::new();
     let mut idle = BTreeSet::new();

@@ -254,7 +254,7 @@ const MAX_PAIRED_MANAGERS: usize = 30;
 /// were skipped. `size` is the number of nodes and tasks.
 ///
 /// If there are too many losses, those of single workers are skipped first. A loss that the user's `policy` requires
-/// the stack to survive is never skipped.
+/// the stack to survive is kept even if it exceeds the budget.
 pub(super) fn candidates(cluster: &Cluster, size: usize, policy: &Policy) -> (Vec<Lost>, usize) {
     let mut losses = zone_and_host_losses(cluster, policy);
 
@@ -300,14 +300,15 @@ fn zone_and_host_losses(cluster: &Cluster, policy: &Policy) -> Vec<Lost> {
 }
 
 /// Returns the fate of a task whose node is down or drained, or `None` if it keeps running. `next` is
-/// the replacement in its slot, or `None` if the restart policy allows none.
+/// the replacement in its slot. If a replica has none despite a quorum, its restart policy is taken to be the cause.
 fn outcome(mode: &Mode, has_quorum: bool, kind: LossKind, next: Option<&Next>) -> Option<Outcome> {
     if !has_quorum {
         return Some(Outcome::NoQuorum);
     }
 
     match mode {
-        // Swarm doesn't move a job's task. It waits for a node that is down, and lets it finish on a drained one.
+        // Swarm doesn't move the task of a replicated job. It waits for a node that is down, and lets the task finish
+        // on a drained one.
         Mode::ReplicatedJob(_) => (kind == LossKind::Down).then_some(Outcome::NotMoved),
         // A global task belongs to its node, and has no replacement on another.
         Mode::Global(_) | Mode::GlobalJob(_) => Some(Outcome::Gone),

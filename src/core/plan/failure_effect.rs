@@ -32,7 +32,7 @@ pub enum Outage {
 }
 
 impl Outage {
-    /// Returns the worst thing that a loss of nodes does to one service, or `None` if its clients hardly notice.
+    /// Returns the worst thing that a loss of nodes does to one service, or `None` if that counts as no outage.
     ///
     /// `hit` has the service's numbers of running tasks: `before` the loss, `at_once` when it happens, and `after`
     /// Swarm has replaced what it can.
@@ -79,18 +79,18 @@ pub struct GuessedPlacement {
 
 impl GuessedPlacement {
     /// Describes a service that runs on one node, if the plan could only guess which. The loss of any of its possible
-    /// nodes might then hit it. Returns `None` if it has tasks on several nodes, or can only be where the plan has it.
+    /// nodes might then hit it. Only single replicas and services pinned by an unknown value are considered.
     fn of(service: &PlannedService, plan: &Plan) -> Option<Self> {
         let candidates = &service.why.as_ref()?.candidates;
         let assumed = &plan.facts.of(service.spec).assumed_constraints;
-        // All tasks are on one node in two cases. A constraint such as `node.hostname == ${DB_NODE}` pins them, and the
-        // simulation has assumed its value. Or the service has a single replica.
+        // Two cases are considered. A constraint such as `node.hostname == ${DB_NODE}` pins all tasks to one node, and
+        // the simulation has assumed its value. Or the service has a single replica.
         let is_pinned = !assumed.is_empty() && candidates.len() == 1;
         let is_single = service.wanted() == 1 && !service.spec.mode.is_per_node();
         if !(is_single || is_pinned) {
             return None;
         }
-        // A service that doesn't run, or that ends as a migration does, has no task to lose.
+        // A service that doesn't run has no task to lose. Assume the same for one that ends, as a migration does.
         if service.running() == 0 || service.one_shot(&plan.services).is_some() {
             return None;
         }
@@ -250,7 +250,7 @@ impl FailureModel {
                 concerned.contains(&hit.service)
                     && (stops(hit) || has_only_closed_ports(plan, failure, hit))
             };
-            // A service of another stack is shown only if a selected one takes its room, or suffers from its outage.
+            // Another service is shown only if a selected one may take its room, or needs it and can't reach it.
             let (kept, omitted): (Vec<&Hit>, Vec<&Hit>) = failure.hits.iter().partition(|&hit| {
                 selected.contains(&hit.service)
                     || is_crowded_out(hit.service, &rivals, plan, failure)
@@ -330,8 +330,8 @@ impl FailureModel {
         self.unlisted.contains(&service)
     }
 
-    /// Returns what a loss of nodes means for clients: which services stop, which host ports close, and which reverse
-    /// proxies go down. `failure` is one of the plan's failures, or a step of its maintenance.
+    /// Returns what a loss of nodes means for clients, such as which services stop, which host ports close, and which
+    /// reverse proxies go down. `failure` is one of the plan's failures, its `what_if`, or a step of its maintenance.
     pub fn effect(&self, plan: &Plan, failure: &Failure) -> FailureEffect<'_> {
         let mut effect = FailureEffect {
             stops_unrelated: self.stopping_unrelated.contains(&failure.lost),

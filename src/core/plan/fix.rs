@@ -253,8 +253,8 @@ impl<'a> PendingFixes<'a> {
         })
     }
 
-    /// Suggests the lowest `max_replicas_per_node` that leaves the fewest tasks pending. Returns `None` if no node
-    /// refuses a task because of that limit.
+    /// Tries a few higher values of `max_replicas_per_node` if a node refuses a task because of that limit. Suggests
+    /// the lowest of them that leaves the fewest tasks pending.
     fn raise_max_replicas(&self, service: &PlannedService, reasons: &[Reason]) -> Option<Remedy> {
         /// How many higher limits are tried. Each one places the whole stack again.
         const MAX_INCREASE: u64 = 8;

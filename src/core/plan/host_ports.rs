@@ -34,7 +34,7 @@ impl HostPortMove {
             return None;
         }
         let ports = kept_ports(old, new)?;
-        // Without a list of nodes, only two constraints on the hostname can show a move.
+        // Without a list of nodes, a move is only recognized if both specs are pinned to a hostname.
         let Some(cluster) = cluster else {
             let (from, to) = pinned_host(old).zip(pinned_host(new))?;
             let is_move = !from.eq_ignore_ascii_case(&to);

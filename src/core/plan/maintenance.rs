@@ -281,8 +281,8 @@ impl<'a> Swarm<'a> {
         active.settled.nodes[node as usize].value.availability.value = Availability::Active;
         active.drain_and_restore(&[]);
 
-        // A service waits if it has pending tasks. A global one gains a task on any node, so it waits only if it has
-        // none. A service that is meant to end, such as a migration, doesn't count.
+        // A service waits if it has a pending task or no running one. Gaining a task is not enough, as a global service
+        // does that on any suitable node. A service that is meant to end, such as a migration, doesn't count.
         let waits = |it: &PlannedService| {
             (it.waiting() > 0 || it.running() == 0) && it.one_shot(&self.services).is_none()
         };
@@ -333,8 +333,8 @@ impl<'a> Swarm<'a> {
         limited
     }
 
-    /// Applies the `moves` of the tasks on a drained node. Then runs the scheduler with that node available, as it is
-    /// after its maintenance, so that pending tasks can use it.
+    /// Applies the `moves` of the tasks on a drained node. Then runs the scheduler without marking that node as
+    /// drained, so that pending tasks can use it as they do after its maintenance.
     fn drain_and_restore(&mut self, moves: &[DisplacedTask]) {
         for moves in moves.chunk_by(|a, b| a.service == b.service) {
             apply_moves(&mut self.services[moves[0].service], moves);

@@ -182,8 +182,8 @@ pub fn plan<'a>(request: &Request<'a>) -> Plan<'a> {
 /// and the facts of all.
 ///
 /// `search` has the best order in which to deploy the services. `is_shown` takes the full name of a service, and says
-/// whether its update is simulated. `watch` receives the progress. For a very large swarm the plan is *abridged*: it
-/// skips the slower simulations.
+/// whether to simulate its update and to report an order that harms it. `watch` receives the progress. For a very large
+/// swarm the plan is *abridged*: it skips the slower simulations.
 pub fn full<'a>(
     request: &Request<'a>,
     stacks: &DeployedStacks<'a>,
@@ -211,8 +211,8 @@ pub fn full<'a>(
     Plan { services, breaches, ..plan }
 }
 
-/// Plans a deploy like [`full`], but computes only why tasks find no node, and which changes would help. `shortage`
-/// says when they find none. Lint rules take their suggestions from the result.
+/// Plans a deploy like [`full`], but after placing the tasks runs only the step that finds why some get no node, and
+/// which changes would help. `shortage` says when they get none. Lint rules take their suggestions from the result.
 pub fn with_remedies<'a>(
     request: &Request<'a>,
     stacks: &DeployedStacks<'a>,
@@ -280,8 +280,8 @@ pub fn after_deploys(
 }
 
 impl<'a> Plan<'a> {
-    /// Returns a plan without any service or result. It is marked as abridged, which says that the slower simulations
-    /// are missing.
+    /// Returns a plan without services, whose only result is the quorum. It is marked as abridged, which says that the
+    /// slower simulations are missing.
     fn empty(request: &Request<'a>) -> Self {
         Self {
             stack: request.stack,

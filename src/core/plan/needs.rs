@@ -86,8 +86,8 @@ impl Proxy {
     }
 }
 
-/// Finds for each service which others it calls, which call it, and which reverse proxies forward requests to it.
-/// `known` has what the stack files and configs show about that.
+/// Finds for each service which others it calls, which call it, which reverse proxies forward requests to it, and what
+/// its routes need. `known` has what the stack files and configs show about that.
 pub(super) fn links(services: &[PlannedService], known: &KnownLinks) -> Vec<Links> {
     let mut links = vec![Links::default(); services.len()];
     let names = DnsNames::of(services);
@@ -167,13 +167,13 @@ fn hosts_in_settings<'a>(
     known: &'a KnownLinks,
     names: &DnsNames,
 ) -> Vec<&'a str> {
-    // If the service has a stack file, its hosts have already been found there.
+    // If the plan deploys the service, its hosts have already been found in its stack file.
     if let Some(hosts) = known.in_settings.get(&spec.name) {
         return hosts.iter().map(String::as_str).collect();
     }
 
-    // Otherwise, look for the DNS names of services. One counts only where a host is expected: in a URL, before a port,
-    // or as the value of a name such as `DB_HOST`.
+    // Otherwise, look for the DNS names of services. One counts only where a host is expected, such as in a URL, before
+    // a port, or as the value of a name such as `DB_HOST`.
     let container = &spec.task_template.container_spec;
     let hosts = container.env.iter().chain(&container.args).flat_map(|setting| {
         let words = setting.split(|it: char| !it.is_alphanumeric() && !"-_.".contains(it));

@@ -29,8 +29,8 @@ impl OneShot {
         delay > LONGEST_BACKOFF
     }
 
-    /// Classifies a service whose tasks are meant to end, such as a migration or a nightly backup. Returns `None` for
-    /// one that is meant to keep running. `all` are the services that might connect to it, which suggests a server.
+    /// Classifies a service whose tasks are meant to end, such as a migration or a nightly backup. Returns `None` if
+    /// it is not recognized as one. `all` are the services that might connect to it, which suggests a server.
     pub fn of<'a>(
         spec: &ServiceSpec,
         all: impl IntoIterator<Item = &'a ServiceSpec>,

@@ -108,7 +108,7 @@ pub(super) fn remedies(
     // Try a constraint that keeps another service off a node that the waiting one needs.
     let keep_off = fixes.keep_off(service, &schedule);
 
-    // Try smaller reservations. `reserve` returns the current amount, and the largest one that always fits.
+    // Try smaller reservations. `reserve` returns the current amount, and the largest that fits in all tried orders.
     let cpus =
         Reservable { step: CPU_STEP, get: |it| it.nano_cpus, set: |it, to| it.nano_cpus = to };
     let memory = Reservable {
@@ -151,7 +151,7 @@ impl OrderFixes<'_> {
         self.fits_in_every_order(&all, self.positions, self.options)
     }
 
-    /// Suggests a constraint that keeps another service off a node, so that all tasks fit in every order of the deploy.
+    /// Suggests a constraint that keeps another service off a node, so that all tasks fit in every tried order.
     /// `affected` is the index of the service that stays pending in an unlucky order.
     fn keep_off(&self, affected: usize, schedule: &scheduler::Schedule) -> Option<Fix> {
         let own = schedule.services.get(affected)?;

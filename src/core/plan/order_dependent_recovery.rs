@@ -108,7 +108,7 @@ impl Plan<'_> {
         };
 
         let always_fits = |(service, demand): &(usize, Demand)| {
-            // The estimate covers only CPUs and memory. Any other requirement needs the simulation.
+            // The estimate covers only CPUs and memory. The other ways for a node to be full need the simulation.
             let needs_only_room = demand.generic.is_empty()
                 && demand.host_ports.is_empty()
                 && demand.volumes.is_empty()

@@ -58,8 +58,8 @@ pub(super) fn pending(
         services.filter_map(|(index, service)| explain(index, service, schedule)).collect();
     let Some(fixes) = fixes else { return found };
 
-    // Trying a fix places the stack again, so in a large swarm only some services get that search. The rest get the
-    // one remedy that needs no simulation.
+    // Trying a fix places the stack again, so in a large swarm only some services get that search. The rest get at
+    // most the one remedy that needs no simulation.
     let max_searches = max_fixed_services(&placed.settled, &placed.services);
     for (turn, at) in fix_order(&found).into_iter().enumerate() {
         let pending = &mut found[at];

@@ -74,7 +74,7 @@ pub(super) fn place<'a>(
 /// Places the tasks of a `deploy` in which the `changed` specs replace those of the same name, to try out a fix. It
 /// takes less time than [`place`], and doesn't count ties between nodes.
 ///
-/// `empty` is the cluster with the scheduler's state before the deploy. A fix can have given it other nodes.
+/// `empty` has the cluster before the deploy, and a scheduler state without tasks. A fix can have given it other nodes.
 pub(super) fn place_variant<'a>(
     deploy: &DeployInput<'a>,
     changed: &[&'a ServiceSpec],
@@ -112,7 +112,7 @@ fn settle<'a>(
 }
 
 /// Simulates a deploy of the `wanted` specs, and returns the numbers of pending tasks of service `name` and of all
-/// other services. `empty` is the cluster with the scheduler's state before the deploy.
+/// other services. `empty` has the cluster before the deploy, and a scheduler state without tasks.
 pub(super) fn waiting(
     name: &str,
     wanted: &[&ServiceSpec],

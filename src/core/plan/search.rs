@@ -31,7 +31,8 @@ impl<'a> DeployedStacks<'a> {
     /// Returns a *trial* of the stacks, which is an order of their services with a choice of nodes, that leaves room
     /// for the `upcoming` services of a later deploy.
     ///
-    /// Returns `None` if the placement makes no difference to them, or if no trial fits all tasks.
+    /// Returns `None` unless there are such services, and the search finds both a trial that fits all tasks and one
+    /// that doesn't.
     pub(super) fn trial_with_room_for(
         &self,
         upcoming: &[ServiceSpec],

@@ -47,7 +47,7 @@ pub(super) fn uneven_updates(
 ) -> Vec<UnevenUpdate> {
     let totals = tasks_per_node(services.iter(), settled);
     let mut scaled: Vec<(usize, ServiceSpec)> = Vec::new();
-    // Only `start-first` is at risk: Swarm still counts the old tasks when it chooses a node for a new one.
+    // Only `start-first` is checked: Swarm then still counts the old tasks when it chooses a node for a new one.
     for &index in forced.iter().filter(|it| counts_old_tasks(&services[**it])) {
         let service = &services[index];
         let own = tasks_per_node(std::iter::once(service), settled);
@@ -117,7 +117,7 @@ fn may_stay_uneven(mut loads: Vec<NodeLoad>, parallelism: u64) -> bool {
             }
         }
         for _ in 0..batch {
-            // The worst order stops the old tasks of a crowded node last, so that it is passed over the longest.
+            // Assume that it is worst to stop the old tasks of a crowded node last: it is then passed over the longest.
             let first = loads.iter_mut().filter(|it| it.old > 0).min_by_key(|it| it.old);
             if let Some(node) = first {
                 node.old -= 1;

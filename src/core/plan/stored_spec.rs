@@ -210,7 +210,7 @@ const PORTS_IN_KNOWN_ORDER: usize = 12;
 ///
 /// In a long list, Docker may reorder such entries, so a difference there is no change by the user.
 fn align_tied_ports(own: &mut Vec<PortConfig>, wanted: Option<&EndpointSpec>) {
-    // In a short list, Docker keeps the written order, so a different one is a real change.
+    // In a short list, the order that Docker sends is known, so a different one is a real change.
     let Some(wanted) = wanted.filter(|it| it.ports.len() > PORTS_IN_KNOWN_ORDER) else { return };
     let mut wanted = wanted.clone();
     fill_endpoint_defaults(&mut wanted);

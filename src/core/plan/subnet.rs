@@ -34,8 +34,8 @@ pub(super) fn of_network(network: &NetworkSpec) -> Vec<SubnetCapacity> {
     ipam.into_iter().flatten().filter_map(of_config).collect()
 }
 
-/// Returns the capacity of one entry of `ipam.config`, or `None` if it has no IPv4 subnet. An `ip_range` limits the
-/// addresses that Docker assigns to a part of the subnet.
+/// Returns the capacity of one entry of `ipam.config`, or `None` if its subnet is absent or IPv6. An `ip_range` limits
+/// the addresses that Docker assigns to a part of the subnet.
 fn of_config(config: &IpamConfig) -> Option<SubnetCapacity> {
     if config.subnet.is_empty() {
         return None;

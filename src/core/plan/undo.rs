@@ -142,7 +142,7 @@ impl<'a> UndoTarget<'a> {
     pub fn methods(&self, cluster: &Cluster) -> Vec<UndoMethod> {
         let mut methods = Vec::new();
         let differs_only_in_image = self.other_image().is_some() && self.other_keys().is_empty();
-        // `docker service update --image` keeps the failed release's platform filter, which may admit the wrong
+        // Setting the image without resolving it keeps the failed release's platform filter, which may admit the wrong
         // nodes.
         if differs_only_in_image && !self.needs_other_platforms(cluster) {
             methods.push(UndoMethod::SetImage);
@@ -207,8 +207,8 @@ impl<'a> UndoTarget<'a> {
         constraints(&self.spec) != constraints(&self.service.spec)
     }
 
-    /// Whether restoring this version with `method` can start a task on a node that lacks the data in its local
-    /// volumes.
+    /// Whether restoring this version with `method` can start a task on a node that lacks its local data. The caller
+    /// checks whether it has any.
     pub fn may_change_node(&self, method: UndoMethod, cluster: &Cluster) -> bool {
         let Self { service, spec, .. } = self;
         // Only replicas are checked. A task of a global service is bound to its node.
@@ -292,7 +292,7 @@ fn missing_object(spec: &ServiceSpec, swarm: &DeployedState) -> Option<Object> {
         return Some(Object::Config);
     }
 
-    // The swarm's list of networks lacks `host`, so a network also counts as present if any service uses it.
+    // The list of networks can be incomplete, so a network also counts as present if any service uses it.
     let in_use = || swarm.services.values().flat_map(|it| &it.spec.task_template.networks);
     let mut unlisted = spec.task_template.networks.iter().filter(|it| !has_network(&it.target));
     unlisted

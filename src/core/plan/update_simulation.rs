@@ -124,8 +124,8 @@ impl UpdateSimulator<'_> {
 
     /// Simulates a future update that replaces all tasks of a service. `index` is its position in the plan.
     ///
-    /// Swarm replaces the tasks in random order, so this tries several orders, and returns the one with the lowest
-    /// availability.
+    /// Swarm replaces the tasks in random order. If that may matter, this tries several orders, and returns the one
+    /// with the lowest availability.
     fn future_update(&self, index: usize, service: &PlannedService) -> Option<Update> {
         // Without running tasks there is nothing to replace, and with too many the simulation would be slow.
         if !(1..=MAX_TASKS).contains(&service.running()) {
@@ -141,7 +141,7 @@ impl UpdateSimulator<'_> {
         let orders = random_order_count(self.size * self.placed.services.len());
         let random = (0..orders).map(|it| TieBreaker::random(it as u64));
         let others = [TieBreaker::Reverse].into_iter().chain(random).map(simulate);
-        // A *course* is the history of one service in a simulation. `worse` is `None` if no order is worse.
+        // A *course* is the summary of one service in a simulation. `worse` is `None` if no worse order is found.
         let worse = worst_order(usual.course(service.name)?, others, |it| it.course(service.name));
 
         let timeline = TimelineIndex::new(worse.as_ref().unwrap_or(&usual));
@@ -162,7 +162,7 @@ impl UpdateSimulator<'_> {
         if tasks > MAX_TASKS {
             return Crash::default();
         }
-        // If the deploy returns to the version of an outdated task, that task shows that the version works.
+        // If the deploy returns to the version of an outdated task, assume that this version works.
         if existing.outdated.iter().any(|it| it.effect == EffectOnTasks::Keep) {
             return Crash::default();
         }

@@ -123,8 +123,9 @@ struct ConfigLine<'a> {
 }
 
 impl ConfigLine<'_> {
-    /// Returns the line with a mask for each word that might be secret. The name of the setting stays. So do quantities
-    /// such as `50m` and switches such as `always`, unless they follow a name that sounds secret.
+    /// Returns the line with a mask for each word that might be secret. A first word that is recognized as the name of
+    /// a setting stays, up to the end of a secret word in it. Quantities such as `50m` and switches such as `always`
+    /// stay unless they follow a name that sounds secret.
     ///
     /// `lasting_words` are the words of the version that a diff compares it with. They help to tell a name from a
     /// password, which would change with the edit.
