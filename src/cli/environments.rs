@@ -11,8 +11,9 @@ use crate::review::text::{join_abbreviated, join_abbreviated_with_or};
 
 /// Narrows the `chosen` deploys to those that should be compared with the running swarm. Without one, returns them all.
 ///
-/// For example, if both environments of `shop` are chosen and the manager is that of staging, production is left out.
-/// Warns if a remaining deploy belongs on another swarm, or if the user should choose an environment.
+/// For example, if both environments of `shop` are chosen, the manager is that of staging, and production is known to
+/// go elsewhere, production is left out. Unless `--quiet` is given, warns if a remaining deploy belongs on another
+/// swarm, or if the user should choose an environment.
 pub(super) fn on_connected_swarm(
     chosen: Vec<StackDeploy>,
     projects: &mut OpenProjects,
@@ -36,8 +37,8 @@ pub(super) fn on_connected_swarm(
     narrowed
 }
 
-/// Returns a hint with the arguments that select one environment, if several environments of a stack, such as staging
-/// and production, are compared with the same running swarm.
+/// Returns a hint with the arguments that select one environment, if it is unclear which environment of a stack, such
+/// as staging or production, the swarm runs.
 fn how_to_choose(deploys: &[StackDeploy]) -> Option<String> {
     let environments = deploys.iter().filter(|it| it.environment_name().is_some());
     // An environment is undecided if it is not known to be on the wrong swarm, and the swarm might run another one.

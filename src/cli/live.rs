@@ -48,7 +48,7 @@ pub(super) fn asked_for(
 }
 
 /// Reads the state of the swarm from a manager. If access to a list such as `/secrets` is denied, the snapshot lacks
-/// that list, and a warning says so.
+/// that list, and a warning says so unless `--quiet` is given.
 pub(super) fn snapshot(args: &EngineArgs, global: &GlobalArgs) -> Result<Snapshot, Error> {
     let target = args.target()?;
     let found = engine::read(&target)?;

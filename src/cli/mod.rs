@@ -94,7 +94,7 @@ pub fn main() -> ExitCode {
 }
 
 /// Runs the parsed command line, and returns the exit code: 0 for success, 1 for findings, and 2 if the command cannot
-/// run.
+/// run or finish.
 fn run(arguments: Arguments) -> ExitCode {
     let mut terminal = output_protection::start(&arguments);
     // The commands that reports suggest must repeat options such as `--settings`.

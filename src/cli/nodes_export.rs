@@ -71,8 +71,8 @@ pub(super) fn run(
     Ok(Outcome::Clean)
 }
 
-/// Runs `nodes export --update`: edits the inventory to match the running swarm, and prints what has changed. On any
-/// error, the file stays as it was.
+/// Runs `nodes export --update`: edits the inventory to match the running swarm, and prints what has changed. If the
+/// update is refused, the file stays as it was.
 fn update(
     args: &NodesExport,
     global: &GlobalArgs,
@@ -91,8 +91,8 @@ fn update(
     // the real values to recognize those.
     let unmasked = live::cluster(&snapshot)?;
     let snapshot = if args.written.show_secrets { snapshot } else { snapshot.without_secrets() };
-    // If Git tracks the file, a node that is neither in the swarm nor in the committed text is kept. It has probably
-    // not joined yet, and nothing could restore its entry.
+    // If Git tracks the file, a node that is neither in the swarm nor in the committed text is kept, unless the file's
+    // nodes are made up. It has probably not joined yet, and nothing could restore its entry.
     let committed = history::committed_text(&path);
     let updated =
         inventory_update::update(&text, live::cluster(&snapshot)?, &unmasked, committed.as_deref())
@@ -124,7 +124,7 @@ fn find_inventory(args: &NodesExport, global: &GlobalArgs) -> Result<PathBuf, Er
     match (all.as_slice(), projects.search_nodes(&folder)?) {
         ([only], _) => Ok(only.clone()),
         // A file that `check` skips is taken too. The update replaces the nodes that `init` has assumed, and says what
-        // is wrong with any other such file.
+        // is wrong with a file that it cannot read or edit.
         (
             [],
             Some(Err(

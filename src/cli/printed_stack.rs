@@ -95,7 +95,7 @@ impl PrintedStackMask {
             Value::String(_) if key == "Data" && depth == DEPTH_OF_CONTENT => {}
             Value::String(text) => {
                 *text = match text.split_once('=').filter(|_| key == "Env") {
-                    // A value from an env file that Git ignores is hidden, whatever it looks like.
+                    // A value from an env file that Git ignores can be a secret even if it does not look like one.
                     Some((name, value)) if self.is_ignored(name, value) => format!("{name}={MASK}"),
                     _ => self.text(text),
                 };

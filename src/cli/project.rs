@@ -85,7 +85,7 @@ impl<'a> OpenProjects<'a> {
         Self::of(Checkout::WorkTree, global)
     }
 
-    /// Starts with no repository open. Files will be read from `checkout`, which is the work tree or a Git revision.
+    /// Starts with no repository open. Files will be read from `checkout`, such as the work tree or a Git revision.
     /// Fails if the current directory does not exist.
     pub(super) fn of(checkout: Checkout, global: &'a GlobalArgs) -> Result<Self, Error> {
         let here = deploy::directory_of(None)?;
@@ -191,8 +191,8 @@ impl<'a> OpenProjects<'a> {
         let is_searched_enough = known
             .is_some_and(|it| it.covers(folder) && (reach != SearchDepth::Whole || it.is_whole()));
         if !is_searched_enough {
-            // Limit the first search to its directory. A second directory suggests that more follow, so then the search
-            // is for the stacks of all directories.
+            // With `Near`, limit the first search to its directory. A second directory suggests that more follow, so
+            // then the search is for the stacks of all directories.
             let is_limited = reach == SearchDepth::Near && known.is_none();
             let only_folder = if is_limited { folder.strip_prefix(&root).ok() } else { None };
             let project = self.search(&root, only_folder, reach)?;
@@ -421,7 +421,7 @@ impl<'a> OpenProjects<'a> {
         let roots: BTreeSet<_> = chosen.iter().map(|it| &it.source.root).collect();
         let mut nearby = Vec::new();
         for root in roots {
-            // If the whole tree was searched, `others` already returns all of its stacks.
+            // If the whole tree was searched, `others` already returns its other stacks.
             let partial = self.by_root.get(root.as_os_str()).filter(|it| !it.is_whole());
             let count = partial.map_or(0, |it| it.stacks.len());
             nearby.extend(self.readable_deploys(root, (0..count).collect()));
@@ -467,8 +467,8 @@ impl<'a> OpenProjects<'a> {
         if self.is_muted { Ok(()) } else { report_mistakes(sources, mistakes, self.global) }
     }
 
-    /// Prints an error and fails if the `[[stacks]]` entry that defines a `stack` lists a file that does not exist. The
-    /// name of that entry is on this `line` of the `settings`.
+    /// Fails if the `[[stacks]]` entry that defines a `stack` lists a file that does not exist, and prints that mistake
+    /// unless muted. The name of that entry is on this `line` of the `settings`.
     fn check_listed_files(
         &self,
         settings: &SettingsFile,

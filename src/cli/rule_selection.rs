@@ -84,7 +84,7 @@ fn resolve_ids(
     policies: &[&'static str],
     include_member: impl Fn(&str) -> bool,
 ) -> Result<BTreeSet<&'static str>, Error> {
-    // The ID of a removed rule is accepted, and has no effect.
+    // The ID of a removed rule is accepted, and stands for no rule.
     let names = names.iter().map(|it| it.trim()).filter(|it| !it.is_empty() && !rules::is_gone(it));
     let policy = |name: &str| policies.iter().copied().find(|it| *it == name);
 

@@ -58,7 +58,7 @@ impl<'a> Row<'a> {
 }
 
 /// Runs `swarm-plan rules [WORD]`. Prints the page of the rule or *policy* (a team's own rule) with that ID, or else
-/// lists the rules that match the word, or all without one.
+/// lists the rules that match the word. Without one, it lists all rules, or by default in a terminal their groups.
 pub(super) fn run(
     args: &Arguments,
     global: &GlobalArgs,
@@ -209,8 +209,8 @@ fn severities(rule: &Rule) -> String {
     }
 }
 
-/// Prints one line for each rule, under the heading of its group, for `swarm-plan rules`. A legend comes first if any
-/// rule is marked as needing a preset.
+/// Lists each rule under the heading of its group, for `swarm-plan rules`. A legend comes first if any rule is marked
+/// as needing a preset.
 fn list(entries: &[&Rule], width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     let mut rules = entries.to_vec();
     rules.sort_by_key(|it| (it.group, it.id));

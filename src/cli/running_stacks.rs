@@ -55,8 +55,8 @@ pub(super) fn deploys(
     Ok(deploys)
 }
 
-/// Returns a deploy that changes nothing for each running stack whose name `is_wanted`. Its stack file is exported from
-/// the swarm, so that a command can treat what runs like any other stack.
+/// Returns a deploy that is meant to change nothing for each running stack whose name `is_wanted`. Its stack file is
+/// exported from the swarm, so that a command can treat what runs like any other stack.
 ///
 /// # Errors
 ///

@@ -44,7 +44,7 @@ pub(super) fn run(
         snapshot.for_saving(&salt, &stream::secrets_of_process())
     };
 
-    // Unlike other output, the text is not masked with `***`, which `diff` would take for a changed value.
+    // Unlike a report, the text is not masked with `***`, which `diff` would take for a changed value.
     let text = serde_json::to_string_pretty(&snapshot).map_err(std::io::Error::from)? + "\n";
     match &args.written.output {
         Some(path) => write::output(path, &text)?,

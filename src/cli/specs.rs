@@ -70,7 +70,7 @@ pub(super) fn run(
         return Ok(Outcome::Findings);
     }
 
-    // Without `-c`, the stack was found in the repository, and its deploy script may set variables that are unset here.
+    // Without `-c`, the stack stands for its real deploy, whose script may set variables that are unset here.
     if args.stack.files.is_empty() && !global.quiet {
         name_missing_values(&of_deploy, &inputs, &stack);
     }

@@ -68,8 +68,8 @@ fn only_deploy(pairs: &[StackPair]) -> Result<&StackDeploy, Error> {
 /// Fails if the repository's deploy command names another manager than the one that `diff --script` compares with. The
 /// script would then deploy to the wrong swarm.
 fn check_destination(deploy: &StackDeploy, args: &Arguments) -> Result<(), Error> {
-    // If the deploy command itself runs `diff --script` through `ssh`, this run is on the manager, and reaches it by
-    // another address than that command does.
+    // If the repository runs `diff --script` and deploys through `ssh`, assume that this run is on the manager, and so
+    // reaches it by another address than the deploy command does.
     if deploy.is_deployed_by_script()
         && deploy.source.routes.iter().any(|it| it.ssh_address.is_some())
     {
@@ -143,8 +143,8 @@ pub(super) struct ScriptFile<'a> {
 impl<'a> ScriptFile<'a> {
     /// Records the state that is about to be reviewed, for the deploy script that `diff --script` will write to `path`.
     ///
-    /// Fails unless the `sides` compare one stack with its own running swarm, or if this shell has other variables than
-    /// the real deploy.
+    /// Fails unless the `sides` compare one stack with a running swarm. Also fails if there are signs that the real
+    /// deploy has another swarm, or other variables than this shell.
     pub(super) fn prepare(
         path: &'a Path,
         sides: &mut Sides,
@@ -169,7 +169,7 @@ impl<'a> ScriptFile<'a> {
     }
 
     /// Writes the shell script of `diff --script`, which deploys the one stack of the `change` in steps. Returns the
-    /// sentences that the report says about it. Fails if those steps cannot do what the deploy does.
+    /// sentences that the report says about it. Fails if Docker rejects the stack, or if the release has an `obstacle`.
     pub(super) fn write(&self, change: &ComparedChange) -> Result<Vec<String>, Error> {
         let stack = change.stacks.first();
         let Some(release) = stack.and_then(|it| it.release.as_ref()) else {

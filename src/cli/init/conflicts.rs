@@ -21,7 +21,7 @@ struct Conflict {
 }
 
 /// Divides the `confirmed` deploys into groups that can each share a swarm, so that `init` can propose an inventory for
-/// each. For example, two stacks that publish the same port go into different groups.
+/// each. For example, two stacks that publish the same ingress port go into different groups.
 ///
 /// Conflicts that are already reported for the deploys as they are `found` today don't count. Stacks that one run of a
 /// script deploys stay together. After `most` groups, the rest form the last.
@@ -36,7 +36,7 @@ pub(super) fn separate(
     let mut rest = confirmed;
     while rest.len() > 1 && groups.len() < most {
         let mut group = std::mem::take(&mut rest);
-        // Move conflicting stacks back to `rest` until none is left. A finding names only the first stack that it
+        // Move conflicting stacks back to `rest` until none is left. A finding may name only the first stack that it
         // conflicts with, so further conflicts can appear once that has left.
         loop {
             let on_one_swarm = conflicts_on_one_swarm(&group, folder);
@@ -55,8 +55,8 @@ pub(super) fn separate(
 
 /// Returns for each of the `deploys` whether it has to move to another swarm to resolve the `conflicts`.
 ///
-/// A *run* is a set of stacks that scripts deploy together, so it moves as a whole. Of the runs in a conflict, the
-/// first stays, and the others leave.
+/// A *run* is a set of stacks that scripts deploy together, so it moves as a whole. Of the runs in a conflict that are
+/// not leaving yet, all but the first leave.
 fn must_leave_group<'a>(
     deploys: &[StackDeploy],
     conflicts: impl Iterator<Item = &'a Conflict>,

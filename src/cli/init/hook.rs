@@ -15,7 +15,7 @@ use crate::cli::outcome::Outcome;
 /// Runs `init --hook`, which installs Git's `pre-commit` hook in the repository around `directory`.
 ///
 /// If it cannot safely write the hook, as when a tool such as Husky manages it, it prints the manual steps instead. The
-/// outcome is only `Clean` if each commit then runs swarm-plan.
+/// outcome is only `Clean` if it writes the hook, or finds an active one that seems to run swarm-plan.
 pub(super) fn install(directory: &Path, out: &mut dyn Write) -> Result<Outcome, Error> {
     let refusal = |reason: &str| Error::usage(format!("cannot install the hook: {reason}"));
     let hook = CommitHook::locate(directory).map_err(|reason| refusal(&reason))?;
@@ -109,8 +109,8 @@ fn steps_for_new(path: &str) -> String {
     format!("{preparation}Add this to the new file {path}:\n\n{}\n{}", script(), activation(path))
 }
 
-/// Tells the user how to make an existing `pre-commit` hook with this `text` run swarm-plan. The new line goes first,
-/// because a hook often ends with `exec` or `exit`.
+/// Tells the user how to make an existing `pre-commit` hook with this `text` run swarm-plan. In a shell script, the new
+/// line goes first, because a hook often ends with `exec` or `exit`.
 fn steps_for_existing(text: &str, hook: &CommitHook) -> String {
     let path = shown(hook.path.clone());
     let interpreter = text.lines().next().and_then(|it| it.strip_prefix("#!"));

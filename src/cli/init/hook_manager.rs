@@ -206,8 +206,8 @@ fn has_pre_commit_entry(text: &str) -> bool {
     let repos = items(document.root.get("repos"));
     repos.iter().flat_map(|it| items(it.get("hooks"))).any(|entry| {
         let field = |key| entry.get(key).and_then(Node::as_text);
-        // A local hook has an `entry`. One from swarm-plan's repository has only an `id`, and brings its own stages, so
-        // `default_stages` does not apply to it.
+        // A local hook has an `entry`. One from swarm-plan's repository needs only an `id`, and brings its own stages,
+        // so `default_stages` does not apply to it.
         let (is_ours, default_stages) = match field("entry") {
             Some(command) => (is_check(command), document.root.get("default_stages")),
             None => (matches!(field("id"), Some("swarm-plan" | "swarm-plan-system")), None),

@@ -10,7 +10,7 @@ pub(super) fn runs_check(script: &str) -> bool {
             return true;
         }
         // `exit` and `exec` end the script, except that `exec 1>&2` only redirects the output. An indented one is
-        // probably in a branch, and does not match, because its first word is empty.
+        // probably in a branch, and does not match, because the line is not trimmed.
         let is_redirection = |word: &str| word.contains(['<', '>']);
         let mut words = line.split([' ', ';']);
         match words.next() {

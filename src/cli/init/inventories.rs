@@ -34,7 +34,7 @@ pub(super) struct SwarmInventory {
 
 impl ProposedInventories {
     /// Proposes the node inventories for the stacks below `folder`: one `nodes.yml` for all, unless they would conflict
-    /// on one swarm.
+    /// on one swarm, and separate ones if there seem to be several swarms.
     ///
     /// `found` has the deploys as they are today, and `confirmed` as they will be once the user uncomments the stack
     /// list that `init` writes.
@@ -56,7 +56,7 @@ impl ProposedInventories {
         if swarms.len() < 2 {
             let nodes = proposed_nodes(&found, &workspace).inventory();
             common = Some(mark_as_assumed(&NODES.replace("nodes: {}\n", &nodes)));
-            // Even without conflicts, the repository can show several swarms. Each gets an inventory of its own too.
+            // Even without conflicts, the repository can show several swarms. Those without an inventory get their own.
             swarms = swarms_without_inventory(&mut found, &workspace);
         }
 

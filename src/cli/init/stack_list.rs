@@ -100,11 +100,11 @@ impl StackList<'_> {
 
     /// Returns the lines of the `[[stacks]]` entry that `init` proposes for a stack.
     fn keys(&self, stack: &StackDefinition, deploy: &StackDeploy) -> Vec<String> {
-        // If the stack's deploy command is still read, the entry must not repeat what the command says, because it
-        // would override later edits of the script.
+        // If the stack's deploy command is still read, the entry must not repeat the command's flags, because it would
+        // override later edits of the script.
         let keeps_command = self.keeps_command(stack);
         let mut keys = self.name_and_files(stack);
-        // If several deploys have this name, the env files are needed to match each entry with its command.
+        // If several deploys have this name, the env files help to match each entry with its command.
         let has_namesake = deploy.source.qualifier.is_some();
         if !stack.env_files.is_empty() && (!keeps_command || has_namesake) {
             keys.push(format!("env-files = {}", self.paths(&stack.env_files)));

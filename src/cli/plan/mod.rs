@@ -74,7 +74,7 @@ pub(super) fn run(
         prepared.push(prepare(deploys, &failures, args, global, &mut projects)?);
     }
 
-    // Warn about each `min-available` entry in the settings that names a service which no stack file has.
+    // Warn about each `min-available` entry in the settings that is known to match no service of the repository.
     for entry in requirements::unmatched(&chosen, &others, &workspace) {
         // The entry is no mistake if a swarm already runs that service.
         let runs = prepared
@@ -140,7 +140,7 @@ fn choose_stacks(
 }
 
 /// Returns the running stacks to plan instead of the `chosen` files, as for `plan --live --drain m1`. Losing a node
-/// affects what runs, which can differ from the files. If none of the stacks runs yet, returns the `chosen` ones.
+/// affects what runs, which can differ from the files. If no running stack counts, returns the `chosen` ones.
 ///
 /// `ignored` has the values in the env files that Git ignores, so that they can be masked in the running stacks too.
 fn from_what_runs(

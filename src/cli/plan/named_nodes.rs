@@ -40,8 +40,8 @@ impl UnavailableNodes {
 
 /// Chooses the swarms to plan, each with the names from `--down` and `--drain` that apply to it.
 ///
-/// If a repository deploys to several swarms, `--down m1` keeps only those that have a node `m1`, and fails if none
-/// has. Without these options, all swarms are kept.
+/// If a repository deploys to several swarms, `--down m1` keeps only those that may have a node `m1`, and fails if none
+/// does. Without these options, or with `--add`, all swarms are kept.
 pub(super) fn with_named_nodes(
     swarms: Vec<SwarmDeploys>,
     args: &Arguments,

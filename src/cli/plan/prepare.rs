@@ -115,8 +115,8 @@ fn draft_inventory(deploy: &StackDeploy) -> Option<String> {
     }
 }
 
-/// Lets the deploys that the user has chosen look up their images: in the registries with `--images`, and through the
-/// swarm's manager with `--live`.
+/// Lets the deploys that the user has chosen look up their images: in the registries if `--images` or the settings ask
+/// for it, and with `--live` through the swarm's manager, unless lookups are turned off.
 fn enable_lookups(
     deploys: &mut SwarmDeploys,
     cluster: &Cluster,

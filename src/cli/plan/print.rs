@@ -40,7 +40,8 @@ pub(super) fn report(
     let width = terminal.room();
     let shown = args.sections(global);
     let sections = ShownSections(&shown);
-    // Without an inventory, the nodes are assumed. Their made-up names are shown only if an option asks about nodes.
+    // Without an inventory, the nodes are assumed. A text report shows their made-up names only if an option asks about
+    // nodes.
     let asks_about_nodes = args.names_nodes() || !args.add.is_empty() || sections.are_about_nodes();
 
     let rejections = swarms.iter().flat_map(|it| &it.rejections);

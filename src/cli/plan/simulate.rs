@@ -72,7 +72,8 @@ impl<'p> SimulatedSwarm<'p> {
         let unknown_placement = planned.unknown_placement();
         let mut gaps = planned.gaps();
         gaps.extend(unread_stacks);
-        // An inventory is *half read* if some of its keys were not understood, so the real nodes may differ.
+        // An inventory is *half read* if a value was not understood, or if it is a table that lacks details which a
+        // stack needs. The real nodes may then differ.
         let is_half_read = source.half_read().is_some();
         let facts = StatusFacts {
             findings: &status_findings,
@@ -83,7 +84,7 @@ impl<'p> SimulatedSwarm<'p> {
             lacks_node_sizes: gaps.iter().any(|(kind, _)| kind == GapKind::NodeSizes),
         };
         let (status, entries) = facts.decide(&plan, is_certain, plan.left_to_chance());
-        // An HTML page lets its reader choose which node fails, so it needs a status for each choice.
+        // An HTML page can let its reader choose which node fails, and then needs a status for each choice.
         let failure_statuses = if offers_failures(args) {
             facts.decide_each_failure(&plan, &doubtful_losses)
         } else {
@@ -159,8 +160,9 @@ impl<'p> SimulatedSwarm<'p> {
     }
 }
 
-/// Simulates the placement of tasks, the updates and the node failures on one swarm, with a progress bar. Returns the
-/// plan with its secrets masked. Fails if it would have too many tasks to fit in memory, or if `--assume` is invalid.
+/// Simulates the placement of tasks, the updates and the node failures on one swarm, with a progress bar, and masks the
+/// stacks' private text in the errors of their tasks. Fails if the plan would have too many tasks to fit in memory, or
+/// if `--assume` is invalid.
 fn simulate<'p>(
     prepared: &'p PreparedSwarm,
     args: &Arguments,

@@ -26,8 +26,8 @@ pub(super) struct StatusFacts<'a> {
 }
 
 impl StatusFacts<'_> {
-    /// Decides whether a `plan` works, is at risk or fails. Also returns the entries that this verdict weighs: one for
-    /// each finding, and one for the simulation as a whole.
+    /// Decides the status of a `plan`, such as whether it works or fails. Also returns the entries that this verdict
+    /// weighs: one for each finding, and one for the simulation as a whole.
     ///
     /// `is_simulation_certain` says whether the plan's problems remain without the stacks that might not be deployed.
     /// `left_to_chance` has the indexes of the services whose recovery from a lost node depends on the random order in
@@ -39,7 +39,8 @@ impl StatusFacts<'_> {
         left_to_chance: Vec<usize>,
     ) -> (PlanStatus, Vec<Entry>) {
         // If a simulated failure, such as a pending task, rests on a guess, it is lowered to a risk. So is one that is
-        // confined to *doubted* services, whose placement depends on a default or a placeholder, such as `${ZONE:-a}`.
+        // confined to *doubted* services, whose tasks find no node under an assumption about the files, such as that
+        // `${ZONE:-a}` has its default.
         let doubted = self.findings.iter().filter_map(|it| it.doubted_service.as_deref());
         let is_certain =
             is_simulation_certain && self.knows_nodes && !outcome::fails_only_for(plan, doubted);

@@ -167,7 +167,7 @@ fn no_entry(name: &str, projects: &mut OpenProjects) -> Error {
         Err(error) => return error,
     };
     let with_name = stacks.iter().filter(|it| it.stack_name() == name || it.label() == name);
-    // The last file is the most specific one, as in `-c base.yml -c prod.yml`.
+    // The last file is usually the most specific one, as in `-c base.yml -c prod.yml`.
     let files = with_name.filter_map(|it| it.source.files.last());
     let commands: IndexSet<_> =
         files.map(|it| format!("`{}`", SuggestedCommand::remove_file(it))).collect();
@@ -195,7 +195,7 @@ fn delete_entry(entry: SettingsEntry, global: &GlobalArgs) -> Result<Removal, Er
     // Search again with the edited settings, because discovery can find the stack without its entry.
     let mut projects = OpenProjects::with_settings(&document.text(), document.folder(), global)?;
     let project = &*projects.project_containing(document.folder(), SearchDepth::Whole)?;
-    // The last file stands for the stack, because it is the most specific one, as in `base.yml` with `prod.yml`.
+    // The last file stands for the stack, because it is usually the most specific, as in `base.yml` with `prod.yml`.
     let last_file = entry.files().pop().unwrap_or_default();
     let mut consequences: IndexSet<_> =
         project.stacks_with(&last_file).filter_map(|it| still_found(it, project)).collect();
@@ -226,7 +226,8 @@ fn still_found(stack: &StackDefinition, project: &Project) -> Option<String> {
 }
 
 /// Adds the file or directory that the user `typed` to `exclude` in the settings, without saving them, and says what
-/// becomes of its stacks. Fails if that would have no effect, as for a file that one of the `entries` lists.
+/// becomes of its stacks. Fails if `exclude` cannot hide it, as for a file that one of the `entries` lists. A path that
+/// is already excluded leaves the settings as they are.
 fn exclude(
     typed: &Path,
     entries: &[SettingsEntry],

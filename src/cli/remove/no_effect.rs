@@ -18,8 +18,8 @@ use crate::cli::error::{Error, path_for_display};
 /// The most `remove` commands that an error lists.
 const MAX_COMMANDS: usize = 5;
 
-/// Fails unless the absolute `path` is, or contains, a file that might be a stack file, because the `exclude` setting
-/// has no effect on other files. `typed` is the path as the user wrote it, for the message.
+/// Fails unless the absolute `path` is, or contains, a file that might be a stack file, because `exclude` drops a stack
+/// by its stack files. `typed` is the path as the user wrote it, for the message.
 pub(super) fn refuse_other_files(
     typed: &Path,
     path: &Path,

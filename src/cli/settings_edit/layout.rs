@@ -97,7 +97,8 @@ fn raw_text(raw: Option<&RawString>) -> String {
     raw.and_then(RawString::as_str).unwrap_or_default().to_owned()
 }
 
-/// Removes a `[[stacks]]` table with the comment that describes it, and returns both as TOML. All other lines stay.
+/// Removes a `[[stacks]]` table with the comment that describes it, and returns both as TOML. The other comments above
+/// it stay.
 fn remove_table(document: &mut DocumentMut, index: usize) -> Option<String> {
     /// Marks the place of the table in the text. TOML allows this character nowhere.
     const PLACE: &str = "#\0\n";

@@ -162,7 +162,7 @@ pub(super) fn print_excerpt(
     toml: &str,
     terminal: &mut Terminal,
 ) -> Result<(), Error> {
-    // Register the passwords with the output stream, which masks them in all that is written below.
+    // Register the passwords with the output stream, which masks them in the text below, unless they are very short.
     let mut sources = Sources::default();
     sources.add(NAME.to_owned(), toml.to_owned());
     stream::add_located(&sources, &hidden_in_settings(toml));

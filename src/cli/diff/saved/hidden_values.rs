@@ -50,8 +50,8 @@ impl HiddenValuesHash {
     }
 
     /// Returns a message if the current `values` differ from those that were hashed when `diff --output` saved the
-    /// changes for review. There is one hash for all values, so the message can only list those that might have
-    /// changed.
+    /// changes for review, or lack a part that the hash covers. There is one hash for all values, so for a mismatch the
+    /// message can only list those that might have changed.
     pub(super) fn difference(&self, values: HiddenValues) -> Option<String> {
         let mut suspects = Vec::new();
         // If the hash covers no new object, a mismatch can only come from a masked value, even if none is left.

@@ -22,8 +22,8 @@ enum SavedPart<'a> {
 fn parts(saved: &str) -> Vec<SavedPart<'_>> {
     let mut parts = Vec::new();
     for word in saved.split_inclusive(' ') {
-        // Fewer asterisks than `MASK` are literal, as in `* * * * *` or `**/*.log`. The exception is a short password
-        // in a URL, as in `redis://:**@db`, in a file that has one asterisk for each hidden character.
+        // In a word without `MASK`, asterisks are literal, as in `* * * * *` or `**/*.log`. The exception is a short
+        // password in a URL, as in `redis://:**@db`, in a file that has one asterisk for each hidden character.
         let has_mask = word.contains(MASK) || (word.contains("://") && word.contains("*@"));
         let mut rest = word;
         while let Some(start) = rest.find('*').filter(|_| has_mask) {

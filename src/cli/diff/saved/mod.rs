@@ -200,8 +200,8 @@ fn as_one_of_several(saved: &Value, current: &Value) -> Option<Value> {
     Some(serde_json::json!({"schema": current["schema"], "stacks": [stack]}))
 }
 
-/// Implements `diff --check` for documents with several stacks: returns a message for each difference between the saved
-/// and the current changes, after the name of its stack.
+/// Implements `diff --check` for documents with several stacks: returns the differences between the saved and the
+/// current changes, each after the name of its stack. If the stacks themselves differ, one message says so instead.
 fn differences_of_several(
     documents: &Counterparts<Value>,
     comparison: &mut SavedComparison,

@@ -46,7 +46,7 @@ pub(super) fn items<'a>(object: &'a mut Value, key: &str) -> impl Iterator<Item 
 /// only name that object, so their hash covers these parts. A part with an unknown value is left out.
 fn sent_parts(change: &Change, specs: &Specs) -> SentParts {
     // If a socket proxy hides the list of these objects, the outcome is unknown, and the object may be new. An existing
-    // object can have an unknown outcome too, but its change then lists fields.
+    // config or secret can have an unknown outcome too, but its change then lists fields.
     let may_be_new = change.outcome == Outcome::Unknown && change.fields.is_empty();
     if change.outcome != Outcome::Create && !may_be_new {
         return SentParts::default();
