@@ -66,8 +66,8 @@ pub(super) fn of_workers(snapshot: &Snapshot) -> Vec<String> {
     lost_workers(snapshot.nodes.as_deref().unwrap_or_default())
 }
 
-/// Says how many tasks of a service run, and why the others do not. If Swarm will not start them again by itself, the
-/// text ends with the command that does.
+/// Says how many tasks of a service run, and why the others do not, if that is known. If Swarm will not start them
+/// again by itself, the text also has the command that does.
 pub(super) fn missing(
     swarm: &SwarmSelection,
     service: &RunningService,

@@ -84,7 +84,8 @@ fn long_option_with_one_hyphen<'w>(
 }
 
 /// Accepts a spelling that users know from other tools. If the unknown word of a clap `error` is one of the [`HABITS`],
-/// such as `--json`, replaces it in `words` with ours, here `--format json`. Returns whether it did.
+/// such as `--json`, and the command has our option for it, replaces it in `words`, here with `--format json`. Returns
+/// whether it did.
 fn replace_habit(words: &mut Vec<OsString>, error: &clap::Error, command: &clap::Command) -> bool {
     let Some(typed) = unknown_word(error) else { return false };
     let Some((habit, ours)) = HABITS.iter().find(|(habit, _)| *habit == typed) else {

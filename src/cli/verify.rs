@@ -78,15 +78,15 @@ pub(super) fn stack(args: &StackArguments) -> Result<Outcome, Error> {
 /// Runs `verify-swarm`, with which a release script checks that the swarm is still as it was in the *review*, the run
 /// of `diff --script` that wrote the script.
 ///
-/// The check fails if another release has locked a database, a service that was stopped for a database dump has been
-/// started, or the spec of a service has changed.
+/// The check fails if there is a database lock that the review does not know, a service that was stopped for a database
+/// dump has been started, or the [`RunningSpecs`] of the named services have changed.
 pub(super) fn swarm(args: &SwarmArguments) -> Result<Outcome, Error> {
     let target = args.engine.target()?;
     let mut session = Session::open(&target)?;
     let services = session.need(List::Services)?;
 
-    // A lock is a config such as `shop_db.awaits-restore`. The manager may forbid listing configs, but then the review
-    // does not write a script that needs a lock.
+    // A lock is a config such as `shop_db.awaits-restore`. If the manager forbids listing configs, assume that it did
+    // so in the review too, which then writes no script that needs a lock.
     let configs = session.ask(List::Configs)?.unwrap_or_default();
     let mut names = configs.iter().filter_map(|it| it["Spec"]["Name"].as_str());
     let is_new_lock =
@@ -126,7 +126,8 @@ fn has_hash(values: Vec<Value>, salted: &str) -> bool {
 /// and whether Docker refuses it.
 ///
 /// `diff --script` records the hash, and the script that it writes checks it before deploying. Both must get the same
-/// result from the same files and variables, so all that is known from deploy scripts or from a swarm is left out.
+/// result from the same files and variables, so no swarm is read. Of `source`, only the stack files, the name, the env
+/// files and the variables from the settings are used.
 fn sent_by(source: &DeploySource) -> Result<Value, Error> {
     let plain = DeploySource {
         files: source.files.clone(),

@@ -55,8 +55,8 @@ impl Redactions {
             if !self.is_ignored_file(file) {
                 continue;
             }
-            // The spans of this file are about to cover harmless values too. Save the text of its secrets first,
-            // because only those are masked in other places.
+            // The spans of this file are about to cover harmless values too, so `Self::secrets` skips them. Save the
+            // text of its secrets in `values` first.
             let secrets = self.spans.iter().filter(|it| it.source == file);
             self.values
                 .extend(secrets.filter_map(|it| source.text.get(it.range())).map(str::to_owned));
@@ -114,7 +114,7 @@ pub fn in_quoted_file(source: SourceId, sources: &Sources) -> Redactions {
     static FOUND: Memo<Vec<Range<usize>>> = Memo::new();
 
     let text = &sources.get(source).text;
-    // Skip JSON from the Engine API. It is large, and in a saved snapshot the secrets are already hashed.
+    // Skip what looks like JSON from the Engine API. It is large, and a saved snapshot usually has its secrets hashed.
     if text.trim_start().starts_with(['{', '[']) && text.contains("\"Spec\"") {
         return Redactions::default();
     }
@@ -370,7 +370,7 @@ impl MaskingClues {
         let searched = self.searched_secrets(sources, &spans, &values);
         let running = self.secrets_of_swarm(sources, &searched, &values);
         spans.extend(occurrences(sources, &searched, is_repetition));
-        // Mask every match of a running secret. The Engine's answers are among the sources, and a text that stays
+        // Mask every match of a running secret. The Engine's answers can be among the sources, and a text that stays
         // readable there would count as public.
         spans.extend(occurrences(
             sources,
@@ -393,7 +393,7 @@ impl MaskingClues {
         searched: &BTreeSet<&str>,
         values: &[String],
     ) -> BTreeSet<String> {
-        // Without `private`, a report has no text from a swarm.
+        // Assume that a report without `private` has no text from a swarm.
         let Some(private) = &self.private else { return BTreeSet::new() };
         // A very short text also occurs in ordinary sentences. One that is written in a stack file is left to the
         // searches of that file.

@@ -27,12 +27,12 @@ pub(crate) fn assess(mut change: ComparedChange, options: ReportOptions) -> Judg
     let mut inherited_failures = take_inherited_problems(&mut change);
     inherited_failures
         .retain(|it| it.weight.is_of_change() && it.weight.effect().is_certain_failure());
-    // A service that this commit creates is not updated yet, so errors about its updates are only risks.
+    // A service that this commit creates is not updated yet, so errors about its `start-first` updates are only risks.
     defer_update_failures(&mut change);
 
     let (own_status, own_text) = verdict_of(&change);
     let worst_own = worst_own_problem(&change).cloned();
-    // The row names a triggered problem only if the commit has none of its own.
+    // The row names a triggered problem only if the commit has no risk or failure of its own.
     let triggered = triggered.filter(|_| worst_own.is_none());
     JudgedCommit {
         whole,

@@ -12,8 +12,7 @@ use crate::review::verdict;
 /// Of the command's `policy`, only `--fail-on` applies, and only to whether the deploy `passes`.
 pub(crate) fn settle(stack: &mut ComparedStack, policy: ExitPolicy) -> DeployVerdict {
     let mut problems = std::mem::take(&mut stack.problems);
-    // A warning that a service will not restart is wrong if its row says that it will. The row is better informed: a
-    // rule sees only the specs, but a row can also know of a restart from the files.
+    // Drop a warning that a service will not restart if its row says that it will.
     problems.retain(|problem| !problem.missed_restart().is_some_and(|it| stack.restarts(it)));
     // If a row already names the cause of a warning from before the change, the warning adds no risk of its own.
     for problem in problems.iter_mut().filter(|it| only_repeats_row(it, stack)) {

@@ -60,8 +60,9 @@ fn key_of_reported(reported: &ReportedFinding) -> FindingKey {
     (reported.rule, full_path(reported.path.as_ref()), reported.line)
 }
 
-/// Joins the two reports of a CI `job`: the problems that `diff` finds in the change, and the findings of `check` in
-/// `checked`. A finding in both gets one severity, and a new one that only `diff` has is added to `checked`.
+/// Joins the two reports of a CI `job`: the notable problems that `diff` finds in the change, and the findings of
+/// `check` in `checked`. A finding in both gets one severity, and a new one that only `diff` has is added to `checked`
+/// if its file is there. Also fills in `job.shown` and `job.others`.
 pub(crate) fn join(job: &mut GateReport, mut checked: Vec<Listed>) {
     let mut index = CheckIndex::of(&checked);
     for problem in job.change.iter_mut().flat_map(problems_of_change) {
@@ -99,8 +100,9 @@ fn problems_of_change(change: &mut ComparedChange) -> impl Iterator<Item = &mut 
     all.filter(|it| it.weight.is_of_change() && it.weight.is_notable())
 }
 
-/// Pairs a `problem` from `diff` with the same finding of `check`, and gives both the higher of their severities.
-/// Returns the key of that finding (its rule, path and line), or `None` if the problem is not the finding of a rule.
+/// Pairs a `problem` from `diff` with the same finding of `check`, if any, and gives both the higher of their
+/// severities. Returns the key (rule, path and line) under which `check` would list it, or `None` if the problem is not
+/// the finding of a rule.
 fn match_finding(
     problem: &mut ShownProblem,
     index: &mut CheckIndex,

@@ -38,7 +38,8 @@ impl<'a> WatchedDeploy<'a> {
     /// Works out which swarm, stack and files `watch` is about. Its own options take precedence over those of the
     /// `docker stack deploy` command that it runs.
     ///
-    /// Fails if that command can wait forever, or if its stack files cannot be found.
+    /// Fails if that command can wait forever, or on an error in the search for the stack. A missing stack file is only
+    /// noticed later.
     pub(super) fn new(args: &'a Arguments, global: &'a GlobalArgs) -> Result<Self, Error> {
         let _phase = Phase::start("choosing the stacks");
         let command_line = WatchedCommand::read(&args.command).unwrap_or_default();
@@ -102,8 +103,8 @@ impl<'a> WatchedDeploy<'a> {
         Ok(names.into_iter().map(find).collect())
     }
 
-    /// Describes what the deploy command did to the watched `services`, and how to repeat it, for the advice after a
-    /// failure. `before` has the services as they were when `watch` started.
+    /// Describes what the deploy command did to the watched `services`, and how to repeat it, for the final report.
+    /// `before` has the services as they were when `watch` started.
     pub(super) fn release(
         &self,
         scope: WatchScope,

@@ -150,8 +150,8 @@ pub(super) struct ManagerSession<'a> {
 }
 
 impl<'a> ManagerSession<'a> {
-    /// Opens the connection through which `watch` polls a swarm. Fails if the Engine cannot be reached or is not a
-    /// manager.
+    /// Opens the connection through which `watch` polls a swarm. Fails if the Engine cannot be reached, or says that it
+    /// is not a manager.
     pub(super) fn connect(target: &'a Target) -> Result<Self, Error> {
         let session = Session::open(target)?;
         let context = WatchContext::default();

@@ -54,8 +54,8 @@ impl WatchScope {
     }
 
     /// Sorts the services that `changed` while a `command` such as `./deploy.sh` ran, because someone else can deploy
-    /// at the same time. The command deploys the `own` ones, may deploy the `unattributed` ones, and does not deploy
-    /// the `foreign` ones.
+    /// at the same time. Judging by its words and scripts, the command deploys the `own` ones, may deploy the
+    /// `unattributed` ones, and does not deploy the `foreign` ones.
     pub(super) fn new(
         changed: Vec<WatchedService>,
         command: &[String],
@@ -65,8 +65,8 @@ impl WatchScope {
         let mut deploys = OpenProjects::new(global)
             .and_then(|mut it| choose::all(&[], &StackArgs::default(), &mut it))
             .unwrap_or_default();
-        // Expect only the stacks that these scripts deploy. If they show no deploy at all, the command could deploy any
-        // stack of the repository.
+        // Expect only the stacks that these scripts deploy. If they show no deploy at all, expect every stack below the
+        // current directory.
         if scripts.has_deploy || deploys.iter().any(|it| scripts.run(it)) {
             deploys.retain(|it| scripts.run(it));
         }
@@ -80,8 +80,8 @@ impl WatchScope {
         };
         let (own, others): (Vec<_>, Vec<_>) = changed.into_iter().partition(is_own);
 
-        // The other services may be the command's too if the name of an expected stack is unknown, or if none of those
-        // stacks has changed, which suggests that a variable has given one another name.
+        // The other services may be the command's too if the name of an expected stack is unknown, or if none of its
+        // own has changed, which suggests that a variable has given a stack another name.
         if own.is_empty() || deploys.iter().any(|it| it.source.name.is_none()) {
             Self { own, unattributed: others, ..Self::default() }
         } else {
@@ -131,8 +131,8 @@ impl Scripts {
         scripts
     }
 
-    /// Returns the directory and the text of the script that a `word` of a command names, unless it was already read.
-    /// `directory` is that of the script that contains the word.
+    /// Returns the directory and the text of the script that a `word` of a command names, if it is readable, within the
+    /// limits, and not read yet. `directory` is that of the script that contains the word.
     fn open(&mut self, word: &str, directory: &Path) -> Option<(PathBuf, String)> {
         // A task runner stands for the file with its commands, as `make` does for `Makefile`.
         let mut files = ProgramAction::of(word).command_files().iter().copied();

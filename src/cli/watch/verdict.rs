@@ -26,8 +26,9 @@ use crate::output::{NodeRefusal, WatchDetails, WatchEnd, WatchNote, node_refusal
 /// A program that exits with 0 after more milliseconds than this may be a server.
 const LONG_LIFE: u64 = 10 * 60_000;
 
-/// Checks that what runs after a watched deploy matches the files of the `stacks`, and replaces `end` with the result.
-/// The services that are `left_out` do not count. Returns a note if they match after a rollback.
+/// Compares what runs after a watched deploy with the files of the `stacks`, if those are known. The services that are
+/// `left_out` do not count. The result replaces an `end` of `Converged`. After a rollback, only an exact match replaces
+/// `end`, and then a note is returned.
 ///
 /// Fails if the swarm or a file cannot be read.
 pub(super) fn verify(
@@ -91,7 +92,7 @@ fn compare(
     Ok(Some(all))
 }
 
-/// Adds the evidence for the final report of `watch` to `watched`: the last state of the swarm, the logs of failed
+/// Adds what the final report of `watch` needs to `watched`, such as the last state of the swarm, the logs of failed
 /// tasks if `--logs` asks for them, and why tasks are pending.
 pub(super) fn add_details(
     watched: &mut WatchDetails,

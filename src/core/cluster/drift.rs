@@ -170,8 +170,8 @@ fn services(cluster: &Cluster) -> Objects<'_> {
     Some(cluster.services.as_deref()?.iter().map(|it| &it.name).collect())
 }
 
-/// Reports the objects of one kind that only the inventory `file` lists, or only the `live` swarm has. `what` names the
-/// kind, such as `secret`. Nothing is reported if either side is unknown.
+/// Reports the objects of one kind that only the inventory `file` lists, and those other than `ingress` that only the
+/// `live` swarm has. `what` names the kind, such as `secret`. Nothing is reported if either side is unknown.
 fn compare_objects(
     what: &'static str,
     file: Objects,

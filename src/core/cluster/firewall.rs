@@ -78,7 +78,7 @@ pub enum Transport {
 
 impl Ports {
     /// Parses the traffic that a firewall rule allows, such as `80`, `8000-8010/udp`, `esp` or `all`. A number alone is
-    /// a TCP port.
+    /// read as TCP here, and the inventory's reader adds UDP.
     pub fn read(text: &str) -> Option<Self> {
         match text {
             "all" => return Some(Self::All),

@@ -38,7 +38,8 @@ impl<'a> Strings<'a> {
     /// the object `parent`.
     ///
     /// *Free text* can be anything, even a password: it is the value of a variable, a label or an option, or a word of
-    /// a command. `places` are the fields of mounts, and a container's hostname and directory. The rest is `public`.
+    /// a command. `places` are the fields of mounts, and a container's hostname and directory. Most other strings are
+    /// `public`.
     fn add(&mut self, value: &'a Value, key: &str, parent: &str) {
         match value {
             Value::String(entry) if key == "Env" => {

@@ -78,8 +78,8 @@ fn occurrences(text: &str, known: &[String]) -> impl Iterator<Item = Range<usize
 /// Masks the secrets in the error messages of `tasks`. A task that fails to start often repeats a part of its service,
 /// such as the command or the options of a mount.
 ///
-/// `private` knows which text is public. With it, any other value that an error quotes from the service's variables,
-/// labels, options or command is masked too, even if it does not look like a secret.
+/// With `private`, the pieces that it takes for private are masked too, where an error quotes them from the service's
+/// variables, labels, options or command. They need not look like secrets.
 pub fn in_task_errors(services: &[Value], tasks: &mut [Value], private: Option<&PrivateText>) {
     let services: FxHashMap<&str, &Value> =
         services.iter().filter_map(|it| Some((it.get("ID")?.as_str()?, it))).collect();
@@ -121,8 +121,8 @@ fn without_masks(message: &str) -> String {
 
 /// Returns the ranges to mask in a task's `error`, because they quote a private part of its service.
 ///
-/// `texts` are the service's variables, labels, options and command words. Each is split into *pieces*, such as the
-/// password and the host of a URL, and a piece is private unless it is known to be public.
+/// `texts` are the values of the service's variables, labels and options, and its command words. Each is split into
+/// *pieces*, such as the password and the host of a URL, and `private` decides which of those are private.
 fn quoted_pieces<'t>(
     error: &str,
     texts: impl Iterator<Item = &'t str>,
@@ -224,7 +224,7 @@ impl Hashing<'_> {
     ///
     /// The key decides how a text is read: `Env` has `NAME=VALUE` items, and the words of a command are examined
     /// together, because a secret can follow `--password`. `repeated` has the secret variables of the enclosing spec,
-    /// which a label or an argument may repeat. The secrets in `self.known` are hidden wherever they occur.
+    /// which a label or an argument may repeat. The secrets in `self.known` are hidden outside free text too.
     fn hide_in_value(
         self,
         value: &mut Value,

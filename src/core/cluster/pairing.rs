@@ -70,7 +70,7 @@ impl Likeness {
                     && count_namesakes(entry, live) == 1
                     && count_namesakes(node, file) == 1
             }
-            // Only an entry without an `id` is matched by its address. Its ID then defaults to its name.
+            // An entry is matched by its address only if its ID is its name, which is the default without an `id`.
             Self::Address => {
                 entry.id.value == entry.name.value
                     && !entry.address.value.is_empty()
@@ -126,7 +126,7 @@ pub fn copy_ids(live: &Cluster, file: &mut Cluster) {
 }
 
 /// Copies the settings that Docker does not know, such as a node's `zone` or `firewall` (see [`MANUAL_KEYS`]), from the
-/// inventory `file` to the matching nodes of the `live` swarm. Findings about them then point into that file.
+/// inventory `file` to the matching nodes of the `live` swarm. They keep their locations in that file.
 pub fn copy_manual_settings(file: &Cluster, live: &mut Cluster) {
     let pairs = pair_nodes(file, live);
     for (entry, index) in file.nodes.iter().zip(&pairs) {
@@ -150,7 +150,7 @@ pub fn copy_manual_settings(file: &Cluster, live: &mut Cluster) {
         }
 
         let node = &mut live.nodes[index];
-        // A finding about a blocked port points at the name of the node.
+        // A finding about a port that is blocked between nodes points at the name of the node.
         node.name.place = entry.name.place;
         node.value.firewall = Some(firewall);
     }

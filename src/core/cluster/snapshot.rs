@@ -144,7 +144,8 @@ impl Snapshot {
         self.task_specs = self.services.is_some() && self.tasks.is_some();
     }
 
-    /// Shrinks the snapshot by removing the timestamps of tasks and services that no later check reads.
+    /// Shrinks the snapshot by removing the timestamps of task statuses, and the less useful ones of tasks and
+    /// services.
     fn keep_needed_times(&mut self) {
         let waiting = self.services_with_task(|it| it["Status"]["State"] == "pending");
         // `CreatedAt` tells which task followed which, so it only matters if one is not simply running. The desired
@@ -224,8 +225,8 @@ impl Snapshot {
             &mut self.configs,
         ];
         lists.into_iter().flatten().flatten().for_each(|it| hashing.hide(it));
-        // `private` also hashes any text that is not known to be public. It doesn't apply to the labels of nodes and
-        // of the Engine, which placement constraints are matched against.
+        // `private` also hashes the private pieces of free text. It doesn't apply to the labels of nodes and of the
+        // Engine, which placement constraints are matched against.
         let of_nodes = Hashing { private: None, ..hashing };
         self.nodes.iter_mut().flatten().chain([&mut self.info]).for_each(|it| of_nodes.hide(it));
         self

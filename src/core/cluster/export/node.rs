@@ -29,8 +29,8 @@ pub(super) fn all(cluster: &Cluster, out: &mut String) -> Vec<String> {
     names
 }
 
-/// Returns the key of each node in an exported inventory. That is its hostname, plus its ID if the hostname is empty or
-/// several nodes have it, as after a machine has rejoined the swarm.
+/// Returns the key of each node in an exported inventory. That is its name, which is usually its hostname. Its ID is
+/// appended if the name is empty or several nodes have it, as after a machine has rejoined the swarm.
 fn names(cluster: &Cluster) -> Vec<String> {
     let mut counts: FxHashMap<&str, usize> = FxHashMap::default();
     for node in &cluster.nodes {

@@ -162,7 +162,8 @@ fn port(port: &PortConfig) -> Option<String> {
 
 /// Writes the `tasks` section of an inventory, which says what runs on each node. `names` has the key of each node.
 ///
-/// Tasks that have ended or have no node are omitted, and so are the defaults `count: 1` and `running`.
+/// A task is omitted if its node is unknown, or if it has ended and Swarm no longer wants it to run. So are the
+/// defaults `count: 1` and `running`.
 pub(super) fn tasks(cluster: &Cluster, names: &[String], out: &mut String) {
     let Some(all) = &cluster.tasks else { return out.push_str("# tasks: not known\n") };
     let mut lines = String::new();

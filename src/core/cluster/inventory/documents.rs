@@ -153,7 +153,7 @@ fn shifted(span: Span, offset: usize) -> Span {
 }
 
 /// Moves all positions in a YAML tree by `offset` bytes, for a document that was parsed alone but starts later in its
-/// file. Besides spans, those are the location of an alias (`via`) and the start of a `Verbatim` value.
+/// file. That includes the location of an alias or a merge key (`via`), and the start of a `Verbatim` value.
 fn shift(node: &mut Node, offset: usize) {
     let ValueLocation { span, via, written } = &mut node.place;
     *span = shifted(*span, offset);

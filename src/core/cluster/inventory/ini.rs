@@ -12,7 +12,7 @@ pub(super) fn wrong_format(
     text: &str,
     document: &InventoryDocuments,
 ) -> Option<Problem> {
-    // As YAML, an INI file is a syntax error or one long string. `[m1]` on its own is a valid list of nodes instead.
+    // As YAML, an INI file with hosts is a syntax error or one long string. `[m1]` alone is a valid list of nodes.
     if document.errors.is_empty() && !matches!(document.root.value, Value::Text(_)) {
         return None;
     }

@@ -160,7 +160,7 @@ impl InventoryReader<'_> {
     }
 
     /// Reads the keyword in `node`, the value of `key`, with `read`. Ignores its case, and accepts aliases such as
-    /// `drained` for `drain`. If it is invalid, reports a problem that lists the `known` keywords.
+    /// `drained` for `drain`. For an unknown word, reports a problem that lists the `known` keywords.
     pub(super) fn word_of<T>(
         &mut self,
         key: &str,

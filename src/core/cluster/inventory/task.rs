@@ -61,7 +61,7 @@ pub(super) fn all(
 /// `node_index`.
 fn read_task(reader: &mut InventoryReader, node: &Node) -> Option<ListedTask> {
     let record = reader.record("tasks", node, &TASK);
-    // `record` reports an item of the wrong type, so don't report its keys as missing too.
+    // Skip an empty item, and one whose wrong type `record` has reported, instead of reporting its keys as missing.
     node.as_map()?;
     let max_slot = i64::MAX as u64;
     let task = ListedTask {

@@ -42,8 +42,8 @@ struct RunningDatabase {
     earlier: Vec<TaskTimes>,
 }
 
-/// Marks each task that crashed while a database that it connects to was down, if that database runs again. The mark
-/// names the database, and tells such a crash from that of a bad release.
+/// Marks the tasks that seem to have crashed while a database that they connect to was down, at most [`MAX_OUTAGE`]
+/// before its current task started. The mark names the database, and tells such a crash from that of a bad release.
 pub(crate) fn mark_crashes_without_database(snapshot: &mut Snapshot) {
     let (Some(services), Some(tasks)) = (&snapshot.services, &mut snapshot.tasks) else { return };
     let has_crashed = |task: &Value| task["Status"]["State"] == "failed";

@@ -88,8 +88,8 @@ impl TaskExpectation {
             && life.saturating_sub(self.restart_delay) >= MIN_WORK
     }
 
-    /// Whether a task that seems to have failed really worked until something else ended it, such as a reboot of its
-    /// node. Its end then says nothing about its version. Times are in milliseconds.
+    /// Whether a task that seems to have failed really worked until it [was recycled](Self::was_recycled), or until
+    /// something like a reboot of its node ended it. Its end then says nothing about its version.
     pub(crate) fn was_interrupted(self, task: ReplacedTask) -> bool {
         // A rejected task never ran, and an unhealthy one did not work.
         let is_candidate = self.is_failure(task.state, task.error)
@@ -105,8 +105,8 @@ impl TaskExpectation {
             return true;
         }
 
-        // The task ran until its end (`life`) or its replacement, whichever came first. Both count from its creation,
-        // after which it waited for the restart delay.
+        // The task ran until its end (`life`) or its replacement, whichever came first. Both count from its creation.
+        // Assume that it first waited for the restart delay.
         let uptime = task.life.min(task.replaced_after).saturating_sub(self.restart_delay);
         // A node that comes back reports the tasks that Swarm has replaced in the meantime as failed.
         let is_reported_late = task.state == TaskState::Failed
