@@ -12,7 +12,7 @@ use std::{env, fs, io};
 // This dependency only enables features, as `Cargo.toml` explains.
 use syn as _;
 
-/// Sets `SWARM_PLAN_REFLOG` to the path of Git's reflog, from which `main.rs` takes the commit of the build.
+/// Sets `SWARM_PLAN_REFLOG` to the path of Git's reflog or of a substitute, from which `main.rs` takes the commit.
 fn main() -> io::Result<()> {
     watch(Path::new("src/build.rs"));
 

@@ -32,7 +32,7 @@ pub(super) fn one(
     let mut deploys = distinct(all(words, args, projects)?)?;
     if deploys.len() > 1 {
         let names: Vec<_> = deploys.iter().map(|it| shell::word(&it.label())).collect();
-        // `-s` takes only a name. A stack with a qualifier, as in `shop (prod)`, needs its whole label.
+        // `-s` takes only a name, not a label with a qualifier, such as `shop (prod)`.
         let how = if deploys.iter().all(|it| it.source.qualifier.is_none()) {
             "with `-s`"
         } else {

@@ -57,8 +57,8 @@ pub(super) enum Rejection {
 
 /// Adds the settings without which `check` would report false errors for the stack, such as `strict = false`.
 ///
-/// Each candidate is tried on a copy of the `plain` draft, and kept only if a finding disappears. One error can hide
-/// the next, so this repeats until a round changes nothing.
+/// Each candidate is tried on a copy of the draft, starting with `plain`, and kept only if a finding disappears. One
+/// error can hide the next, so this repeats until a round changes nothing, at most `MAX_ROUNDS` times.
 pub(super) fn complete(plain: &Draft, global: &GlobalArgs) -> Result<Completed, Error> {
     const CANDIDATES: [Candidate; 4] =
         [add_placeholders, add_deployed_with_compose, add_strict_false, add_given_files];
@@ -287,7 +287,7 @@ impl Trial {
         for (file, least_size) in files.filter(|(it, _)| !it.place.is_unset()) {
             let path = full_path(&Path::new(&stack.working_dir).join(&file.value));
             let is_usable = path.metadata().is_ok_and(|it| it.len() >= least_size);
-            // `files_elsewhere` has the files that are already known to exist only where the stack is deployed.
+            // `files_elsewhere` has the files that are already assumed to exist where the stack is deployed.
             let is_elsewhere = path.to_str().is_none_or(|it| stack.files_elsewhere.contains(it));
             if typos.contains(&file.span()) {
                 misspelled.insert(path);

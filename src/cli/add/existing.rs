@@ -67,8 +67,8 @@ impl WantedStack<'_> {
         self.env_files.is_empty() || own.is_empty() || own == self.env_files || gone.has_any(&own)
     }
 
-    /// Replaces the stack files in the `draft` of an `entry` with those of this stack, and also its env files if one is
-    /// gone.
+    /// Replaces the stack files in the `draft` of an `entry` with those of this stack. If one of the entry's env files
+    /// is gone and this stack has some, replaces those too.
     fn with_own_paths(
         &self,
         mut draft: Draft,
@@ -173,7 +173,7 @@ impl GonePaths {
         }
 
         let project = &*projects.project_containing(folder, SearchDepth::Whole)?;
-        // A file such as a `production.env` that Git ignores is absent from this clone, but exists for the deploy.
+        // A file that is absent from this clone may exist for the deploy, such as a `production.env` that Git ignores.
         absent.retain(|it| !project.may_get_at_deploy(it, &Disk));
         Ok(Self(absent))
     }

@@ -131,7 +131,7 @@ fn looks_like_template(line: &str) -> bool {
         line.split_once(open).is_some_and(|(_, rest)| rest.contains(close))
     };
 
-    // A word in upper case only counts in the value: the key of `DB_HOST: db` is not a placeholder.
+    // Skip the key before a value: that of `DB_HOST: db` is not a placeholder.
     let value = line.split_once(": ").map_or(line, |(_, value)| value);
     let is_uppercase_marker =
         |word: &str| word.len() > 2 && word.chars().all(|it| it.is_ascii_uppercase() || it == '_');

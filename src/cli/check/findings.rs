@@ -146,8 +146,8 @@ impl CheckResults {
         }
 
         let unchecked = self.skipped.stacks().map(|(_, gap)| gap);
-        // For a change, an edited file that was skipped already has a finding above. That leaves the stacks that were
-        // skipped because the repository exceeds one of our limits.
+        // For a change, only the stacks that were skipped because of one of our limits count here. An edited file of no
+        // known stack can have a finding above instead.
         let unchecked = unchecked.filter(|it| self.novelty.is_none() || it.limit.is_some());
         entries.extend(unchecked.map(|it| Entry::of_unchecked_stack(&it.name)));
         entries

@@ -207,8 +207,8 @@ impl FixApplier {
 
         // Fixes have changed the files that were read.
         stacks.workspace = Workspace::disk();
-        // If files were written, check all stacks again, because the fixes of one can affect another. Otherwise, the
-        // reports of the single stacks only have to be combined.
+        // If files were written, check the stacks again, because the fixes of one can affect another. Otherwise, or if
+        // a stack came from standard input, the reports of the single stacks are only combined.
         if self.stdout() == StdoutContent::Findings && !self.files.is_empty() {
             let report = checked_again(stacks, change.as_deref(), args, &report);
             return (report, std::mem::take(&mut self.errors));
@@ -236,8 +236,8 @@ impl FixApplier {
         let rejected: Vec<_> = allowed
             .filter(|(_, it)| it.swarm.in_swarm.as_ref().is_some_and(StackInSwarm::is_rejected))
             .collect();
-        // With a single stack, there is no time to save. With `--diff` or standard input, the repairs would not reach
-        // the disk, from which the stacks are read again.
+        // With a single rejected stack, there is no time to save. With `--diff` or standard input, the repairs would
+        // not reach the disk, from which the stacks are read again.
         if rejected.len() < 2 || self.stdout() != StdoutContent::Findings {
             return;
         }
@@ -265,7 +265,7 @@ impl FixApplier {
     }
 
     /// Fixes the errors with which Docker rejects one stack, and writes its files. `keep_repairs` removes all other
-    /// fixes from the findings. A stack with a password is left to the main pass of `--fix`.
+    /// fixes from the findings. A stack with an exposed password is left to the main pass of `--fix`.
     fn repair(
         &mut self,
         mut deploy: StackDeploy,
@@ -327,8 +327,9 @@ impl FixApplier {
         Ok(report_remaining(index, &inputs, texts, outcome.fixed, clues))
     }
 
-    /// Applies the fixes of one stack that `remove_unwanted` leaves, and those of the `compared` report. Writes its
-    /// files, or with `--diff` adds them to the patch. Fails if a file cannot be read or written.
+    /// Applies the fixes of one stack that `remove_unwanted` leaves, and those for the findings about the change in
+    /// `compared`. Writes its files, or with `--diff` adds them to the patch. Fails if a file cannot be read or
+    /// written.
     fn apply(
         &mut self,
         deploy: StackDeploy,

@@ -88,8 +88,8 @@ pub(in crate::cli) fn run(
     check(args, terminal)
 }
 
-/// Checks each of the `pushes`. If there are several, each report gets a heading, and a last line names those that
-/// fail.
+/// Checks each of the `pushes`. If there are several, each report in the human format gets a heading, and a last line
+/// names those that fail.
 fn check_each(
     pushes: Vec<Push>,
     args: &Arguments,
@@ -205,7 +205,7 @@ fn adapt_to_work_tree(args: &mut Arguments, root: &Path, run: Option<PreCommitRu
         return;
     }
 
-    // An edit of only the prose in documents cannot affect a stack, so skip the slow search for untracked files.
+    // An edit of only the prose in documents changes no deploy command, so skip the slow search for untracked files.
     if let Some(documents) = paths_of_prose_edit(args, root) {
         args.paths = documents;
         args.judged.checkout = Checkout::without_untracked(root);
@@ -221,8 +221,8 @@ fn stored_tree(root: &Path, push: Option<&Push>) -> Result<Checkout, Error> {
     Ok(Checkout::Hook(tree))
 }
 
-/// Returns the changed paths if they are all documents, such as `README.md`, whose commands are the same as in the last
-/// commit. Such an edit cannot affect a stack, so the caller can skip a search that is slow in a large repository.
+/// Returns the changed paths if they are a few documents, such as `README.md`, whose commands are the same as in the
+/// last commit. The caller can then skip a search that is slow in a large repository. Returns `None` in a small one.
 fn paths_of_prose_edit(args: &Arguments, root: &Path) -> Option<Vec<PathBuf>> {
     /// Each document costs a run of Git.
     const MAX_DOCUMENTS: usize = 10;

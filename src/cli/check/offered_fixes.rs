@@ -63,12 +63,12 @@ pub(super) fn keep_sound(
         return true;
     }
 
-    // A fix must not add problems to other stacks. Knowing their current ones saves the fixer from checking them again.
+    // A fix must not add problems to other stacks. Knowing their current ones can save a check of their unfixed files.
     let reported = checked.iter().map(|it| (it.report.index, ProblemCounts::of(all_findings(it))));
     let fixer =
         RepositoryFixer::new(stacks.chosen.iter().chain(&stacks.others), stacks.workspace.clone())
             .knowing(reported.filter(|(index, _)| *index < stacks.chosen.len()));
-    // A text report suggests a `--fix` command with the options that fix every finding which it lists.
+    // A text report suggests its own `--fix` command. Assume that its options cover every severity that is listed.
     let least_fixed = if format == CheckFormat::Human { Severity::Hint } else { least_fixed };
     let try_fixes = |stack: &mut CheckedStack| {
         // A fix that is not among these has failed its trial or was not tried, and is removed.

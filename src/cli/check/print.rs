@@ -196,7 +196,7 @@ impl<'a> CheckPrinter<'a> {
             gaps.remove_usual();
         }
 
-        // The human report leaves inferred stack names to a sentence of its own, which `-v` shows.
+        // The human report leaves inferred stack names to `corrections::suggest`, which can name them with `-v`.
         let has_inferred_stack = findings.stacks.iter().any(|it| it.open_questions.is_guessed);
         if self.is_for_people() && has_inferred_stack {
             gaps.remove(GapKind::StackName);

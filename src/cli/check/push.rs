@@ -65,7 +65,7 @@ impl PushHook {
                 });
                 pushes.collect()
             }
-            // Later commands of the hook's script need standard input, so use the command line of `git push` instead.
+            // Later commands of the hook's script may need standard input, so use the command line of `git push`.
             Self::Wrapped(command) => {
                 let references = command.references(root).into_iter();
                 references
@@ -110,7 +110,7 @@ impl Push {
     }
 
     /// Returns the push of the reference `name` that moves a remote branch from the revision `old_tip` to `tip`.
-    /// Returns `None` if it deletes the branch, or has no new commit.
+    /// Returns `None` if it deletes the branch, doesn't move it, or creates it at a commit that a remote has.
     fn between(root: &Path, name: &str, old_tip: &str, tip: &str) -> Option<Self> {
         let tip = history::commit_of(root, tip)?;
         let mut old_tip = history::commit_of(root, old_tip);
@@ -119,7 +119,7 @@ impl Push {
         }
 
         // A new branch has no old tip, and one that shares no history with its old tip has no usable one. Both start at
-        // the last commit that some remote has.
+        // the last commit that some remote has, if there is one.
         old_tip.take_if(|old_tip| history::shared_commits(root, &[old_tip, &tip]).is_none());
         if old_tip.is_none() {
             let commits = ask_git(root, &["rev-list", "--boundary", &tip, "--not", "--remotes"])?;

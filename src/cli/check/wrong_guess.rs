@@ -76,11 +76,11 @@ fn suspect<'s>(
 
     // A file that Docker rejects may be meant for Docker Compose, unless its path says "stack" or "swarm".
     let may_be_for_compose = problems().any(is_rejection) && !mentions_swarm(&relative);
-    // A file whose services another stack has too is probably a leftover copy. `stack.staging.yml` is not: it has the
-    // services of production, but is deployed by hand.
+    // A file whose services another stack has too is probably a leftover copy, unless its path names an environment.
+    // `stack.staging.yml` can have the services of production, and be deployed by hand.
     let names_environment = EnvironmentKinds::named_in([&relative]) != EnvironmentKinds::default();
     let is_leftover = !names_environment && checked.iter().any(|it| is_copy_of(stack, it));
-    // A spare file has a path that suggests development, a test or an example, as `shop.dev.yml` does.
+    // A spare file has a path that suggests development, a test, an example or a copy, as `shop.dev.yml` does.
     (is_spare(&relative) || may_be_for_compose || is_leftover).then_some(Suspect {
         file,
         relative,
@@ -89,8 +89,8 @@ fn suspect<'s>(
     })
 }
 
-/// Whether the `original` has all services of a guessed `stack`, and is more likely to be in use: a command deploys it,
-/// or it is a larger stack of the same name in the same folder.
+/// Whether the `original` has all services of a guessed `stack`, with no other images, and is more likely to be in use:
+/// it is known to be deployed, or is a larger stack of the same name in the same folder.
 fn is_copy_of(stack: &CheckedStack, original: &CheckedStack) -> bool {
     let (Some(own), Some(others)) = (&stack.report.services, &original.report.services) else {
         return false;

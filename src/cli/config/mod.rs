@@ -47,7 +47,7 @@ pub(super) fn run(
 ) -> Result<Outcome, Error> {
     let mut deploy =
         choose::one(args.word.as_slice(), &args.stack, &mut OpenProjects::new(global)?)?;
-    // People pass `--env-file` here to see what it does to the stack, so show its values even if Git ignores the file.
+    // People pass `--env-file` here to see what it does to the stack, so show its plain values even if Git ignores it.
     deploy.options.shown_env_files.clone_from(&args.stack.env_files);
 
     // The output of `--only` is deployed. With `-c`, it takes its values only from the shell and `--env-file`, because
@@ -82,7 +82,7 @@ pub(super) fn run(
         return Ok(Outcome::Findings);
     }
 
-    // For a stack that was found in the repository, warn if the output lacks values that only its deploy script sets.
+    // Without `-c`, warn if the output lacks values that the deploy might set.
     if !args.skip_interpolation && args.stack.files.is_empty() && !global.quiet {
         name_missing_values(&deploy_time_variables, &inputs, &stack);
     }

@@ -180,7 +180,7 @@ fn ask_for_values(names: BTreeSet<&String>) -> Option<String> {
 /// `keys` are the selected services. Their env files count too, and so do top-level sections such as `networks`.
 fn variables_without_value<'a>(stack: &'a Stack, keys: &[&str]) -> BTreeSet<&'a String> {
     let unset = stack.variables.iter().filter(|it| !it.is_set && !it.has_default);
-    // Docker does not deploy `build` or an extension such as `x-defaults`, so their variables don't matter.
+    // Docker does not deploy `build` or a top-level extension such as `x-defaults`, so skip the uses there.
     let printed = unset.chain(stack.unknown_uses()).filter(|variable| match &variable.path[..] {
         [section, key, field, ..] if section == "services" => {
             keys.contains(&key.as_str()) && field != "build"

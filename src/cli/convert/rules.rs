@@ -18,7 +18,7 @@ const REPEATED_JOB: &str = "one-shot-repeated";
 /// The rule about a Traefik that reads the labels of containers.
 const CONTAINER_ROUTES: &str = "traefik-without-swarm-mode";
 
-/// The rules whose warnings, too, are about something that works only under Compose.
+/// The rules whose warnings, too, are assumed to be about something that works only under Compose.
 const DIFFERENCES: [&str; 2] = ["healthcheck-misread", "service-labels-wrong-level"];
 
 /// The error for what Compose, too, replaces with an empty text.
@@ -96,13 +96,12 @@ fn kind_of(finding: &Finding, group: Group, refused: &[Span]) -> DraftFindingKin
     if finding.rule == REPEATED_JOB {
         return DraftFindingKind::RepeatedJob;
     }
-    // Even the warnings of these rules are about something that works only under Compose.
     if DIFFERENCES.contains(&finding.rule) {
         return DraftFindingKind::Difference;
     }
 
-    // Any other error is put down to the move, unless the project has it under Compose too, as with an exposed
-    // password. If Docker refuses the file at that place, the error blocks the move all the same.
+    // Any other error is put down to the move, unless its rule suggests that the project has it under Compose too, as
+    // with an exposed password. If Docker refuses the file at that place, the error blocks the move all the same.
     let is_under_compose_too =
         matches!(group, Group::Secrets | Group::Security) || finding.rule == UNSET_VARIABLE;
     let is_refused = || refused.iter().any(|span| span.contains(finding.span));

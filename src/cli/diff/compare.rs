@@ -148,8 +148,8 @@ impl<'a> Comparer<'a> {
         Ok(stack)
     }
 
-    /// Adds a caveat to a `stack` without changes: the variables that are only assumed to be the same, and whose new
-    /// value would restart a service, such as `TAG` in `image: app:${TAG}`.
+    /// Adds a caveat to a `stack` without changes: the variables that are only assumed to be the same, although a
+    /// release would probably change them and restart a service, such as `TAG` in `image: app:${TAG}`.
     fn add_assumed_variables(&self, stack: &mut ComparedStack, new: NewSide) {
         let NewSide { inputs, workspace, assumed } = new;
         let (sources, loaded) = workspace.parse_cache.load(inputs);
@@ -373,8 +373,8 @@ impl<'a> Comparer<'a> {
         })?)
     }
 
-    /// Returns the part of the report for a stack whose new files Docker cannot load. It has Docker's error on one
-    /// line.
+    /// Returns the part of the report for a stack whose new files Docker cannot load. If no finding explains that, it
+    /// has Docker's error on one line.
     fn rejected(
         &self,
         inputs: &DeployInputs,
@@ -408,8 +408,8 @@ struct NewSide<'a> {
     assumed: &'a Gaps,
 }
 
-/// Returns the part of the report for a stack whose files the change removes. It lists the services of the old version,
-/// which keep running. The finding about the removal belongs to the whole change, and is not made here.
+/// Returns the part of the report for a stack that the change removes. It lists the services of the old version, which
+/// are assumed to keep running. A finding about the removal belongs to the whole change, and is not made here.
 fn removed(old: &OldSideSource) -> Result<ComparedStack, Error> {
     let OldSideSource::Revision { deploy: Some(deploy), files, .. } = old else {
         return Ok(ComparedStack::default());
@@ -482,7 +482,7 @@ fn old_state(
     args: &Arguments,
     global: &GlobalArgs,
 ) -> Result<OldState, Error> {
-    // The old side runs on the same nodes, so it reuses the parsed inventories, but none of the loaded stacks.
+    // Old files are deployed to today's nodes, so reuse the parsed inventories, but none of the loaded stacks.
     let parse_cache = Arc::new(workspace.parse_cache.without_stacks());
     let workspace = Workspace { parse_cache, ..Workspace::of(workspace.inventories.clone()) };
     match old {

@@ -192,7 +192,7 @@ impl SwarmOverview {
         Ok(None)
     }
 
-    /// Returns the keys in which each running service of a stack differs from its files.
+    /// Returns the services and configs of a stack that differ from its files, each with the keys that differ.
     ///
     /// It also updates the *troubles*, the messages about services that need attention: it adds the servers of this
     /// stack that have exited, and masks the stack's secrets in them.
@@ -268,7 +268,8 @@ impl SwarmOverview {
         troubled.for_each(|key| stack.forget_state(key));
     }
 
-    /// Adds the section "The swarm" to the report, with a row for each node, stack and service that needs attention.
+    /// Adds each node, stack and service that needs attention to `change.troubles`. Depending on the `detail`, the
+    /// report also gets the section "The swarm", with a row for each.
     fn add_section(self, change: &mut ComparedChange, detail: Detail) {
         let mut section = ComparedStack::new(
             StackDescription::default(),
@@ -311,7 +312,8 @@ fn add_origins(
     deploy: &StackDeploy,
     differences: &DriftedKeys,
 ) -> Result<(), Error> {
-    // A service without keys is missing from the files, or only has another image digest. No commit explains that.
+    // A service without keys is missing from the files or from the swarm, or only has another image digest. There is no
+    // value to search for.
     let existing = differences.iter().filter(|(_, keys)| !keys.is_empty());
     let differing: Vec<_> = existing.map(|(name, _)| AskedService::named(name)).collect();
     if differing.is_empty() {

@@ -223,8 +223,8 @@ fn judge_and_pair(
     pairs
 }
 
-/// Returns what `diff` lists as not checked: the edited files below `directory` that none of the compared `pairs`
-/// covers, and the gaps that the `change` itself has.
+/// Returns what `diff` lists as not checked: the edited files below `directory` that discovery has skipped and that are
+/// worth naming, unless one of the `pairs` has them, and the gaps that the `change` itself has.
 fn gaps_of_change(
     change: &RepositoryChange,
     pairs: &[StackPair],

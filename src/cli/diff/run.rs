@@ -1,5 +1,5 @@
 //! Compares all stacks of `diff`, decides the verdict, and prints the report.
-//! Every form of the command takes this path.
+//! `--last` and `check --gate` only use `compare_all`.
 
 use swarm_plan_lint::analysis::outcome::DeployStatus;
 use swarm_plan_lint::analysis::verdict::{ExitPolicy, Objection};

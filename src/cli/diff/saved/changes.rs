@@ -63,9 +63,9 @@ struct SavedField {
 
 /// Reads the fields of an object, with one entry for each edit.
 ///
-/// An edited command with an unknown word has two entries: from the running command to the new one with the running
-/// word filled in, and from that to the command as it is written. Releases differ in which word they fill in and how
-/// they mask it, so only the two ends are kept.
+/// An edited command with an unknown word can have two entries: from the running command to the new one with the
+/// running word filled in, and from that to the command as it is written. Another release may fill in or mask another
+/// word, so only the two ends are kept.
 fn whole_edits<'de, D: Deserializer<'de>>(input: D) -> Result<Vec<SavedField>, D::Error> {
     let fields = Vec::<SavedField>::deserialize(input)?;
     let (open, mut edits): (Vec<_>, Vec<_>) =
@@ -146,9 +146,8 @@ impl SavedComparison {
     /// collects the real values that the file hides, so that they can be compared with its hash.
     fn is_same_change(&mut self, change: &Counterparts<SavedChange>) -> bool {
         let Counterparts { saved, masked, unmasked } = change;
-        // Another release of swarm-plan may have saved the file, and releases predict different outcomes for an edit
-        // that depends on an unknown value. Such outcomes are not compared, except for whether Docker rejects the
-        // object.
+        // Another release of swarm-plan may have saved the file, and may predict another outcome for an edit that
+        // depends on an unknown value. Such outcomes are not compared, except for whether Docker rejects the object.
         let has_unknown_value =
             saved.fields.iter().chain(&unmasked.fields).any(|it| it.outcome == UNKNOWN);
         let is_rejected = |it: &SavedChange| it.effect.outcome == Outcome::Fails.word();
@@ -168,7 +167,7 @@ impl SavedComparison {
         self.collect_hidden(&saved.name, &unmasked.name);
         self.collect_sent(saved, &unmasked.sent);
 
-        // Releases also differ in the order of the fields, so match each saved edit with any current one that is left.
+        // The order of the fields may differ too, so match each saved edit with any current one that is left.
         let mut current: Vec<_> = masked.fields.iter().zip(&unmasked.fields).collect();
         for saved in &saved.fields {
             let same = current.iter().position(|&(masked, unmasked)| {
@@ -196,8 +195,8 @@ impl SavedComparison {
             && is_same_value(&field.part(|it| &it.new), self.new_masks)
     }
 
-    /// Keeps the `real` value if the `saved` one hides a part of it. A value with a hash was taken from the running
-    /// service.
+    /// Keeps the `real` value if the `saved` one hides a part of it. Skips a real value with a hash, which was taken
+    /// from the running service.
     fn collect_hidden(&mut self, saved: &Value, real: &Value) {
         if has_mask(saved) && !has_hash(real) {
             self.hidden_values.masked.push(real.clone());
