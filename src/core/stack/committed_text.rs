@@ -12,11 +12,12 @@ use crate::yaml::{Node, Value};
 /// Returns the value of a variable.
 type Lookup<'a> = &'a dyn Fn(&str) -> Option<String>;
 
-/// Returns the words in all values of a stack's files. A report may show these, because the repository has them anyway.
+/// Returns the words in the string values of a stack's files, and their ordinary numbers. They count as public, because
+/// whoever has the files can read them.
 ///
-/// For example, `--url=https://example.org` has the words `--url`, `https` and `example.org`. Variables get only the
-/// values that Git has, which are in `tracked`, or their defaults. So `${LEVEL:-notice}` gives `notice`, unless `LEVEL`
-/// is tracked. The tracked value of a variable that sounds secret is left out.
+/// For example, `--url=https://example.org` has the words `--url`, `https` and `example.org`. Variables get only their
+/// values in `tracked`, which the caller knows to be public, or their defaults. So `${LEVEL:-notice}` gives `notice`,
+/// unless `LEVEL` is tracked. The tracked value of a variable that sounds secret is left out.
 pub fn committed_pieces(stack: &Stack, tracked: &Environment) -> FxHashSet<String> {
     let tracked_value = |name: &str| tracked.get(name).filter(|_| !is_secret_name(name)).cloned();
     // A report shows `${NAME}` for a value that it doesn't have, or must not print, so those forms are public too.

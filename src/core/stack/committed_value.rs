@@ -35,7 +35,8 @@ impl CommittedValue {
     }
 
     /// Splits the value of an `entry` of `environment` into its variables and the `known` text around them. Returns
-    /// `None` if it has no variables. `tracked` has the values of the variables that are committed to Git.
+    /// `None` if it has no variables, or can't be read from the source. `tracked` has the values of the variables that
+    /// are committed to Git.
     ///
     /// For example, `redis://:${PASSWORD}@cache` has the known texts `redis://:` and `@cache`.
     pub fn with_variables(
@@ -59,7 +60,7 @@ impl CommittedValue {
 
             let has_default =
                 matches!(used.operator, Some(Operator::DefaultIfEmpty | Operator::DefaultIfUnset));
-            // A report may show a committed value or a default, unless the variable's name suggests a secret.
+            // A committed value or a default counts as public, unless the variable's name suggests a secret.
             let value = tracked.get(&used.name).cloned().or(has_default.then_some(used.argument));
             let sounds_secret = is_secret_name(&used.written) || may_name_password(&used.written);
             let public_value = value.filter(|_| !sounds_secret);

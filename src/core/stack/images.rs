@@ -117,8 +117,8 @@ fn known(text: &Text) -> Option<&str> {
 
 /// Reads the Dockerfile that a service's `build` names, to learn the settings of its image, such as a `HEALTHCHECK`.
 ///
-/// Returns `None` if the context, the file name or the target depends on an unset variable, or if the Dockerfile is
-/// remote, missing or too large.
+/// Returns `None` if the context, the file name or the target depends on an unset variable, or if the Dockerfile can't
+/// be used, as when it is remote, missing or too large, or lacks the target stage.
 fn read_dockerfile(build: &Build, input: &Input) -> Option<ImageConfig> {
     let context = build.context.as_ref().map_or(Some("."), known)?;
     let name = build.dockerfile.as_ref().map_or(Some("Dockerfile"), known)?;

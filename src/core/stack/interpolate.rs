@@ -338,7 +338,7 @@ impl<'a> Interpolation<'a> {
         self.values.names.extend([&name]);
 
         if value.contains(&placeholder) {
-            // The same mark occurs earlier in the value, and all its occurrences were replaced then.
+            // Assume that the same mark occurs earlier in the value, and that all its occurrences were replaced then.
             value.to_owned()
         } else if value.contains(&masked) {
             value.replace(&masked, &placeholder)
@@ -366,8 +366,8 @@ impl<'a> Interpolation<'a> {
         self.given.push(place.span);
         self.values.texts.insert(place.span, text.clone());
 
-        // Where Docker expects a number or a boolean, as for `replicas: ${COUNT}`, a stand-in of that type keeps the
-        // key present and valid. `external` becomes true, because an external object needs no further keys.
+        // Where Docker converts to a number or a boolean, as for `replicas: ${COUNT}`, a stand-in of that type keeps
+        // the key present and valid. `external` becomes true, because an external object needs no further keys.
         let value = match Cast::for_path(&path.join(".")) {
             None => Value::Text(text),
             Some(Cast::Integer) => Value::Int(1),
@@ -384,7 +384,7 @@ impl<'a> Interpolation<'a> {
     }
 
     /// Reports the `error` with which Docker fails to interpolate `text`, such as an unset `${TAG:?}` or an unclosed
-    /// `${TAG`. The problem points at that expression in the file.
+    /// `${TAG`. The problem points at the error's range in the file, or at the whole string if that can't be located.
     fn refuse(&mut self, error: &Error, text: &str, place: ValueLocation, path: &[&str]) {
         let range = error.range.clone();
         let fact = match &error.kind {

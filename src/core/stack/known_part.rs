@@ -8,7 +8,7 @@ use crate::stack::{Stack, StackProblem, StackProblemDetails, placeholder};
 use crate::value::{image, port};
 
 impl Stack {
-    /// Whether a problem in a string with a variable remains whatever value the deploy gives that variable.
+    /// Whether a problem in a string with a variable is known to remain whatever value the deploy gives that variable.
     pub(super) fn holds_for_any_value(&self, problem: &StackProblem) -> bool {
         match &problem.fact {
             // A variable is taken to be a word, so it doesn't close the quote in `command: echo "${NAME}`. And a global

@@ -337,7 +337,7 @@ fn interpolate(
         file: at,
         sources,
         environment: input.environment,
-        // These names are parts of passwords, such as the `Tq27` in `Kx9$Tq27`, and are not tracked as variables.
+        // These names seem to be parts of passwords, as the `Tq27` in `Kx9$Tq27` does, rather than variables.
         stray: exposure::stray_names(&file.document, texts, sources, input.environment),
         problems: &mut stack.problems,
         uses: &mut stack.variables,

@@ -35,8 +35,8 @@ pub fn slip_behind(violation: &Violation, text: &str) -> Option<TypingSlip> {
     // `slip_in_value` tries repairs, and asks this for the spans of the faults that each leaves.
     let remaining_faults = |value: &Node| {
         let faults = alternatives.iter().map(|shape| faults_in(value, shape));
-        // `environment` can be a mapping or a list, so the form that fits best counts. A fault at the whole value
-        // means that it has the wrong type, which is worse than any number of faults inside it.
+        // `environment` can be a mapping or a list, so the form that fits best counts. A fault at the whole value, such
+        // as a wrong type or a missing key, is worse than any number of faults inside it.
         faults.min_by_key(|it| (it.contains(&value.span()), it.len())).unwrap_or_default()
     };
     yaml::slip_in_value(text, violation.span, &remaining_faults)

@@ -321,7 +321,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Records a schema violation at the current path. `text` is Docker's message for it, without the path.
+    /// Records a schema violation at the current path. `text` is what follows that path in Docker's message.
     ///
     /// Returns [`MISTAKE`], the negative score that Docker's validator gives any violation, for the caller to add up.
     fn note(&mut self, place: ValueLocation, text: &str, kind: ViolationKind) -> i64 {

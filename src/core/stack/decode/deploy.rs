@@ -11,7 +11,7 @@ use crate::value::{constraint, size};
 use crate::yaml::{Node, Value};
 
 impl StackDecoder<'_> {
-    /// Decodes the `deploy` section of a service. Returns `None` for null, which Docker treats as absent.
+    /// Decodes the `deploy` section of a service. Returns `None` if it is no mapping. Docker treats null as absent.
     ///
     /// Where a call has two names, the first is the key in the file, and the second is the field in Docker's errors.
     pub(super) fn deploy(&mut self, node: &Node) -> Option<Deploy> {

@@ -116,8 +116,8 @@ impl StackDecoder<'_> {
         } else if item.value.contains("${")
             && let Some(sign) = written.find('=')
         {
-            // The name comes from a variable that is set, as in `${PREFIX}_URL=${HOST}`. The unset `${HOST}` remains
-            // in the interpolated item, which shows that the unknown part is in the value.
+            // The name is written in another way, as in `${PREFIX}_URL=${HOST}` with a value for `PREFIX`. A `${HOST}`
+            // that remains in the interpolated item is taken to show that the unknown part is in the value.
             place.span = span.part(quote_width, sign);
             place.written = SourceMapping::Interpolated { unset: false };
         }

@@ -19,11 +19,11 @@ impl StackDecoder<'_> {
             match &item.value {
                 Value::Map(_) => found.extend(self.long_mount(item, at)),
                 Value::Text(text) => found.extend(self.short_mount(item, text, at)),
-                // A timestamp passes the schema as a string, so `node_text` has to report it.
+                // A timestamp can pass the schema as a string, so `node_text` has to report it.
                 Value::Timestamp(_) => {
                     self.node_text(item, || format!("Volumes[{at}]"));
                 }
-                // The schema check has reported any other type.
+                // Any other type is left to the schema check.
                 _ => {}
             }
         }
@@ -68,7 +68,7 @@ impl StackDecoder<'_> {
             kind: Some(kind),
             source,
             target: Some(locate_part(&short.target)),
-            // `None` means writable. An unknown flag is `false`, with a place that marks it as unknown.
+            // `None` means writable. If only a variable might add `ro`, the flag is `false`, at an unknown place.
             read_only: (short.read_only || may_be_read_only)
                 .then(|| Spanned::new(short.read_only, flag_place)),
             bind: short.propagation.as_ref().map(|it| Some(locate_part(it))),

@@ -20,7 +20,7 @@ impl StackDecoder<'_> {
     /// Decodes the number under `key` as an unsigned integer, and reports a negative one. A value of another type is
     /// skipped.
     ///
-    /// `field` and `bits` are only for Docker's error, which names the field and its type, such as `uint32`.
+    /// `field` and `bits` are only for Docker's error, which names the field, and in Docker 29 a type such as `uint32`.
     fn unsigned_of(
         &mut self,
         of: &FieldsToDecode,
@@ -119,7 +119,7 @@ pub(super) fn type_name(value: &Value) -> &'static str {
     }
 }
 
-/// Formats a value as Go's `%v` does, which is how Docker's messages show it.
+/// Formats a value as Go's `%v` does.
 pub(in crate::stack) fn go_value(value: &Value) -> String {
     /// Further items of a list or mapping are left out, which limits the length of a message.
     const MAX_ITEMS: usize = 100;

@@ -251,7 +251,7 @@ fn external_flag(of: &FieldsToDecode) -> Flag {
 
 /// Converts each list under `segments` to a mapping, in the `accessibility_requirements` of a cluster volume. For
 /// example, `requisite: [{segments: [region=R1]}]` becomes `requisite: [{segments: {region: R1}}]`. The
-/// schema allows both forms, and later code then sees only one.
+/// schema allows both forms, but `Volume::cluster_spec` then has only one.
 fn normalize_segments(requirements: &mut Node) {
     let Value::Map(map) = &mut requirements.value else { return };
     for topologies in &mut map.entries {

@@ -31,7 +31,7 @@ impl StackDecoder<'_> {
                     let fact = StackProblemDetails::Undecodable { found, fault: Undecodable::Port };
                     self.refuse(fact, item.place, "Ports");
                 }
-                // The schema check has reported any other type.
+                // Any other type is left to the schema check.
                 _ => {}
             }
         }
@@ -54,7 +54,7 @@ impl StackDecoder<'_> {
     /// would reject that text, but rules can still use the other parts: here, the target 80 and the protocol
     /// TCP.
     ///
-    /// `place` is the source location of `text`, and marks it as unknown. Only the unknown parts keep that mark.
+    /// `place` is the source location of `text`, and marks it as unknown. A known number or protocol loses that mark.
     fn unknown_port(&self, text: &str, place: ValueLocation) -> Port {
         let placeholders = &self.unknown.names;
         // A variable by itself, as in `${PORTS}`, can supply all parts.
@@ -126,7 +126,7 @@ impl StackDecoder<'_> {
 
         // If the text doesn't start with that address, a stand-in is a part of it. An IPv6 address follows a bracket.
         if text.trim_start_matches('[').starts_with(address.text.as_str()) {
-            // A finding at an unknown value is discarded, so mark the place as known.
+            // Mark the place as known, or the problem would be blamed on the variable and set aside.
             let place =
                 ValueLocation { written: SourceMapping::Interpolated { unset: false }, ..place };
             self.note(

@@ -53,8 +53,9 @@ pub(super) fn in_dotenv_files(
     existing.flat_map(|path| search(path, stack, None, sources, disk)).collect()
 }
 
-/// Returns the secrets that are exposed by the env file at `path`, such as `.env`, if Git tracks it. Unused values
-/// are left out. `environment` has the variables of the deploy, if that loads the file.
+/// Returns the secrets that are exposed by the env file at `path`, such as `.env`, if Git tracks it. Some are left out,
+/// such as unused values and those that the stack's exposures already have. `environment` has the variables of the
+/// deploy, if that loads the file.
 fn search(
     path: &Path,
     stack: &Stack,
@@ -195,7 +196,7 @@ fn is_provider_prefix(prefix: &str) -> bool {
     /// The most words in a prefix, as in `sk-ant-api03-`.
     const MOST_WORDS: usize = 3;
 
-    // A long word, or one that mixes both cases with digits, is generated.
+    // A long word, or one that mixes both cases with digits, is taken to be generated.
     let is_word = |word: &str| {
         let has_both_cases = word.contains(char::is_uppercase) && word.contains(char::is_lowercase);
         word.len() <= LONGEST_WORD && (!has_both_cases || word.chars().all(char::is_alphabetic))

@@ -319,7 +319,7 @@ impl<'a> Walk<'a> {
             (_, "driver_opts") | ("logging", "options") => self.pairs(node, Section::DriverOption),
             (_, "command" | "entrypoint") => self.search_command(node, Section::Command),
             ("healthcheck", "test") => self.search_command(node, Section::Healthcheck),
-            // `content` is the inline text of a config, except under an `x-` key, where it is an ordinary setting.
+            // Take `content` for the inline text of a config, except under a top-level `x-` key.
             (_, "content") if section == Section::Other => {
                 self.scalar(None, node, Section::Config);
             }
@@ -369,8 +369,8 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Searches a `command`, `entrypoint` or healthcheck `test` for secrets, and records them. `section` says which of
-    /// these it is. It can be a string or a list.
+    /// Searches a `command`, `entrypoint` or healthcheck `test` for secrets, and records them. It can be a string or a
+    /// list. `section` is `Healthcheck` for a `test`, and otherwise `Command`.
     fn search_command(&mut self, node: &Node, section: Section) {
         // Docker splits a `command` string into words itself, whereas a shell reads that of a healthcheck.
         if let (Section::Command, Value::Text(command)) = (section, &node.value) {
@@ -378,8 +378,8 @@ impl<'a> Walk<'a> {
         }
         let Some(items) = node.as_list() else { return self.scalar(None, node, section) };
 
-        // Each item is normally one word. In two mistaken forms, an item with spaces is meant as a whole command line:
-        // the only item, as in `["mysql -pSECRET"]`, and any item of a healthcheck without `CMD` or `CMD-SHELL`.
+        // Each item is normally one word. In two forms, an item with spaces is taken for a whole command line: the only
+        // item, as in `["mysql -pSECRET"]`, and any item of a healthcheck without `CMD` or `CMD-SHELL`.
         let first_word = items.first().and_then(Node::as_text).unwrap_or_default();
         let lacks_cmd_prefix = section == Section::Healthcheck && !first_word.starts_with("CMD");
         let may_have_command_lines = items.len() == 1 || lacks_cmd_prefix;
@@ -426,7 +426,7 @@ impl<'a> Walk<'a> {
     /// Searches a `command` or `entrypoint` that is one string for secrets, and records them.
     fn command_line(&mut self, command: &str, origin: Origin) {
         // A `command` can omit the program that its image starts, which shows what the options mean: for `nats`,
-        // `--auth` takes a token. Search with that program in front, and with the lines joined as Docker reads them.
+        // `--auth` takes a token. Search with that program in front, with the lines joined, and without comments.
         let program = self.entrypoint.map_or_default(|it| format!("{it} "));
         let line = program.clone() + &secret::with_joined_lines(command);
         let mut leaks = secret::find(&Text { name: None, value: &line, context: Context::Command });
@@ -492,8 +492,8 @@ impl<'a> Walk<'a> {
         let span = if let SourceMapping::Verbatim(_) = place.written {
             place.part(offset + leak.range.start, offset + leak.range.end)
         } else {
-            // Escapes or folded lines have shifted the offsets, so look for the secret in the source text. If it is not
-            // found, point at the whole value.
+            // Escapes or folded lines may have shifted the offsets, so look for the secret in the source text. If it is
+            // not found, point at the whole value.
             let found = search.next(text, &leak.range, self.written(place.span));
             found.map_or(place.span, |it| place.span.part(it.start, it.end))
         };

@@ -16,7 +16,7 @@ use crate::stack::neighborhood::NeighborKey;
 use crate::stack::neighbors::{NeighborService, NeighborStack};
 use crate::yaml::Document;
 
-/// Returns the names that Docker takes for variables, although they are parts of passwords: `Tq27` for
+/// Returns the names that Docker takes for variables, although they seem to be parts of passwords: `Tq27` for
 /// `DB_PASSWORD: Kx9$Tq27`. A name that the deploy sets is a real variable, and is left out.
 ///
 /// `files` are the sources in which the values of the `document` are written.
@@ -42,7 +42,7 @@ pub(in crate::stack) fn stray_names(
 }
 
 /// Removes the suspected credentials that only refer to something: a variable of the deploy, a service, a file or a
-/// Docker secret.
+/// Docker secret. One that names a secret, but may also be the password, only gets a lower certainty.
 pub(super) fn remove(
     found: &mut Vec<Exposure>,
     stack: &Stack,

@@ -27,7 +27,7 @@ pub(super) fn lower(found: &mut [Exposure], stack: &Stack, sources: &Sources) {
 /// Returns the user names in a stack: the values and defaults of variables that end in `USER` or `USERNAME`. For
 /// example, `DB_USER: shop` and `${DB_USER:-shop}` both give `shop`.
 ///
-/// A default password that only repeats one of them is treated like a sample such as `changeme`.
+/// `lower` looks for default passwords that only repeat one of them.
 fn user_names<'a>(stack: &'a Stack, sources: &'a Sources) -> FxHashSet<&'a str> {
     let names_user = |name: &str| {
         let name = name.to_ascii_lowercase();

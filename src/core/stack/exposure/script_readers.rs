@@ -25,7 +25,8 @@ pub struct ScriptReader {
 
 /// Finds the deploy scripts that read a password from an env file, and would break if it moved into a Docker secret.
 ///
-/// The result maps the span of each password to the first line that reads it in each such script.
+/// The result maps the span of a password to the first line that reads it in each such script. Only the first
+/// `MAX_PASSWORDS` are searched for.
 pub fn find(
     stack: &Stack,
     sources: &Sources,
@@ -41,8 +42,8 @@ pub fn find(
     let mut found = BTreeMap::new();
     for password in passwords.take(MAX_PASSWORDS) {
         let file = sources.get(password.span.source);
-        // The variables of a service's `env_file` only reach its containers, unless a script loads that file too. Any
-        // other env file is loaded by the deploy itself.
+        // The variables of a service's `env_file` only reach its containers, unless a script loads that file too.
+        // Assume that a script that names the file does, and that the deploy loads any other env file.
         let file_name = Path::new(&file.name).file_name().unwrap_or_default().to_string_lossy();
         let reaches_scripts = !stack.env_files.contains(&password.span.source)
             || scripts.iter().any(|(_, text)| text.contains(&*file_name));

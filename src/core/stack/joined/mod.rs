@@ -101,8 +101,8 @@ pub(super) fn sources_at(indexes: &[usize], files: &[SourceId]) -> Vec<SourceId>
 
 /// Parses `files` that the deploy joins into one text and then edits, as with `sed`. Returns a document for each.
 ///
-/// The edit is assumed to repair the mistakes of joining: a missing final line break, a `---` between two files, and a
-/// key that two files have.
+/// The edit is assumed to repair the mistakes of joining, such as a missing final line break, a `---` between two
+/// files, or a key that two files have.
 fn parse_edited(
     sources: &Sources,
     files: &[SourceId],
@@ -148,8 +148,8 @@ fn report_byte_order_marks(
 /// Returns the error for a `file` that starts with a byte order mark, and that the deploy appends to the text `before`.
 /// `text` is its content without that mark.
 fn inner_byte_order_mark(file: SourceId, text: &str, before: &str) -> yaml::Error {
-    // Parse the text as Docker gets it, to predict Docker's message. If it is valid YAML, the mark has become a part of
-    // the file's first key, which the schema then refuses.
+    // Parse the text as Docker gets it, to predict Docker's message. If it is valid YAML, assume that the mark has
+    // become a part of a top-level key, which the schema then refuses.
     let as_read = yaml::parse(SourceId::default(), &format!("{before}\u{feff}{text}"));
     let key = text.split(':').next().unwrap_or_default();
     let docker = match as_read.errors.first() {
@@ -184,7 +184,7 @@ fn parse_joined(
     };
 
     let (joined, document) = parse(&|_| adds_line_breaks);
-    // A file without a final line break runs into the next one. That only matters if the text has an error.
+    // A file without a final line break runs into the next one. That is only reported if the text has an error.
     let unterminated = joined.unterminated_files();
     let Some(first_error) = document.errors.first().filter(|_| !unterminated.is_empty()) else {
         return joined.divide(document);

@@ -45,7 +45,8 @@ fn share(collection: &Node, empty: Span) -> Node {
         _ => return collection.clone(),
     };
 
-    // A collection that is complete in this file keeps its location. A part gets the span that covers its entries.
+    // A collection keeps its location if it and all its entries start in this file. Any other part gets the span that
+    // covers its entries.
     if starts_here && length(&value) == length(&collection.value) {
         return Node::new(value, collection.place);
     }
