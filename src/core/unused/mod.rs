@@ -150,7 +150,8 @@ fn removable_of_kind(object: Object, list: &[Value]) -> Vec<Unused> {
 
 /// Returns a set that has the IDs of the configs, secrets and networks that services and tasks use.
 ///
-/// It simply has every string in their JSON. IDs are random, so a string that equals one is a reference to that object.
+/// It simply has every string in the specs of services and in the tasks that have not ended. IDs are random, so a
+/// string that equals one is taken for a reference to that object.
 fn strings_in_use<'a>(swarm: &'a Swarm, down_nodes: &BTreeSet<String>) -> BTreeSet<&'a str> {
     let mut found = BTreeSet::new();
     // A rollback needs the objects of the previous spec.

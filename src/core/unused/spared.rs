@@ -109,8 +109,8 @@ impl Additions {
                     DeclaredName::Key(key) => object.key() == Some(key),
                 })
             }
-            // One version of the file isn't valid YAML, as with a template, so search its text for the name, with and
-            // without the stack's prefix.
+            // One version of the file isn't valid YAML, as with a template, so check whether only the new text has the
+            // name, with or without the stack's prefix.
             Self::Text { old, new } => {
                 let mut names = [object.name.as_str()].into_iter().chain(object.key());
                 names.any(|name| has_name(new, name) && !has_name(old, name))

@@ -86,8 +86,8 @@ impl WatchContext {
         &self.lost_managers
     }
 
-    /// Records what is needed to follow a deploy from the items of `GET /services`: the spec of each service, how long
-    /// its tasks may take, when it was updated, and what a rollback would do.
+    /// Records what is needed to follow a deploy from the items of `GET /services`, such as the spec of each service,
+    /// how long its tasks may take, when it was updated, and what a rollback would do.
     pub fn set_services(&mut self, services: &[Value]) {
         self.delays = by_id(services, AllowedDelays::read);
         self.specs = by_id(services, |it| {
@@ -101,8 +101,8 @@ impl WatchContext {
         self.completed_at =
             by_id(services, |it| it["UpdateStatus"]["CompletedAt"].as_str().map(str::to_owned));
 
-        // The newest update tells when the deploy ran. A service whose own update ended long before that was not
-        // changed by it, so its previous spec is not one to roll back to.
+        // Assume that the newest update is part of the deploy. A service whose own update ended long before that was
+        // then not changed by it, so its previous spec is not one to roll back to.
         let newest =
             services.iter().filter_map(|it| it["UpdateStatus"]["StartedAt"].as_str()).max();
         self.earlier = by_id(services, |it| earlier_spec(it, newest));

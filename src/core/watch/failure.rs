@@ -61,8 +61,8 @@ pub(super) fn failed_tasks<'a>(
         .collect()
 }
 
-/// Returns the slots with a task that makes up for an earlier failure: one that has not failed itself, and that Swarm
-/// wants to run or that has completed. A slot is a replica, or a node of a global service.
+/// Returns the slots with a task that makes up for an earlier failure, such as one that Swarm wants to run and that has
+/// not failed itself. A slot is a replica, or a node of a global service.
 fn retried_slots(
     service: &WatchedService,
     tasks: &[&WatchedTask],
@@ -73,7 +73,7 @@ fn retried_slots(
             return false;
         }
         // A *scheduled* script repeats by a long `restart_policy.delay`. A completed run may be older than the failure,
-        // so only the next run counts, and only if it is soon enough to wait for.
+        // so a run counts only if it is under way, or soon enough to wait for.
         if expectation.is_scheduled() {
             return task.is_wanted() && !is_distant_run(task, expectation);
         }

@@ -69,15 +69,16 @@ impl TaskLives {
             && self.0.get(&task.id).map_or(is_checked, |it| it.is_checked)
     }
 
-    /// Describes how long a task lived before it failed its health check, or returns `None` if it ended for another
-    /// reason. `delays` are the current timeouts of its service, and apply if no poll saw the task before it ended.
+    /// Describes how long a task lived before it failed its health check, or returns `None` if nothing shows that it
+    /// did. `delays` are the current timeouts of its service, and apply if no poll saw the task before it ended.
     pub(super) fn failure(
         &self,
         task: &WatchedTask,
         delays: AllowedDelays,
     ) -> Option<HealthFailure> {
-        // Swarm records no error if an unhealthy server stops gracefully. It shows as a task with a health check that
-        // exited with 0 and was never seen running. A task that no poll saw before its end may have run unseen.
+        // Swarm records no error if an unhealthy server stops gracefully. Assume that this happened if a task with a
+        // health check exited with 0 and was never seen running. A task that no poll saw before its end may have run
+        // unseen.
         let is_checked_if_unseen = false;
         let has_never_passed =
             self.may_be_unhealthy(task, is_checked_if_unseen) && !self.has_run(task);
@@ -91,8 +92,8 @@ impl TaskLives {
         Some(HealthFailure {
             lifetime: task.age.saturating_sub(started_at.unwrap_or(0)),
             is_exact: started_at.is_some(),
-            // Without an observation, go by its age: a task that is never healthy ends within its delays plus the time
-            // to pull its image.
+            // Without an observation, go by its age. Assume that a task that is never healthy ends within its delays
+            // plus the time to pull its image.
             was_healthy: life.map_or(task.age > delays.total.saturating_add(PULL), |it| it.has_run),
             start_period: delays.start_period,
         })

@@ -301,8 +301,8 @@ impl<'a> ServiceView<'a> {
         let is_gone = |slot: &WatchedSlot| {
             let (_, node) = slot;
             let has_successor = self.claimed.contains(slot);
-            // A *lost* node is down or drained. If the service has the tasks that it needs, a slot without a successor
-            // was scaled down, or its node has stopped matching the constraints.
+            // A *lost* node is down or drained. If the service has the tasks that it needs, assume that a slot without
+            // a successor was scaled down, or that its node has stopped matching the constraints.
             self.context.is_lost(node) || (needs_no_more && !has_successor)
         };
         let counts = history.failure_counts().into_iter();
@@ -407,8 +407,8 @@ impl<'a> ServiceView<'a> {
         };
 
         let mut details = self.details(history);
-        // In `Watched`, all tasks run and are only being monitored, so a lack of changes is no stall. The exception is
-        // an update that keeps waiting for a task whose node went down before it ran.
+        // In `Watched`, the tasks are ready and only being monitored, so a lack of changes is no stall. The exception
+        // is an update that keeps waiting for a task whose node went down before it ran.
         if !state.is_final() && (state != State::Watched || self.lost_while_starting().is_some()) {
             details.stall = self.stall(history, now);
         }
@@ -466,7 +466,7 @@ impl<'a> ServiceView<'a> {
 
     /// Adds to `details` which task is to blame, and whether its health check may be the reason.
     ///
-    /// That is the failed task in `history`, unless a task of a server has exited with 0 and Swarm doesn't replace it.
+    /// That is the failed task in `history`, unless a server lacks a task because one has exited with 0 for good.
     fn describe_failure(&self, history: &ServiceObservations, details: &mut ProgressDetails) {
         let program = self.context.program(self.service);
 
@@ -559,8 +559,8 @@ impl<'a> ServiceView<'a> {
     /// Swarm has stopped restarting, or the tasks keep crashing. `None` means that there is no such verdict
     /// yet.
     fn failure(&self, history: &ServiceObservations, is_updating: bool, now: u64) -> Option<State> {
-        // Unless `failure_action` is `continue`, Swarm pauses or rolls back an update whose task fails, and `state`
-        // reports that. The three verdicts that need only one ended task wait for this decision.
+        // Unless `failure_action` is `continue`, Swarm may pause or roll back an update whose task fails, and `state`
+        // reports that. The next three verdicts need only one ended task, so they wait for this decision.
         let swarm_decides = is_updating && self.service.reacts;
         if !swarm_decides && self.ended_task(history).is_some() {
             return Some(State::Failed);
@@ -626,8 +626,8 @@ impl<'a> ServiceView<'a> {
         if was_monitored { MIN_MONITOR } else { self.service.monitor.max(MIN_MONITOR) }
     }
 
-    /// Whether `task` has outlived the tasks of its version that crashed directly before it in its slot. Until then, it
-    /// may just be the next one of a crash loop.
+    /// Whether `task` has outlived the crash loop of its version directly before it in its slot, or follows none. Until
+    /// then, it may just be the next task of that loop.
     fn has_recovered(&self, task: &WatchedTask, history: &ServiceObservations, now: u64) -> bool {
         let has_crashed = |it: &WatchedTask| {
             let is_recorded =
@@ -697,7 +697,7 @@ impl<'a> ServiceView<'a> {
 
     /// If neither the update nor any task has changed for a while, returns for how long, and which task the deploy is
     /// waiting for. The stall is *hopeless* once it lasts longer than an image pull and the service's own delays
-    /// explain.
+    /// explain, unless a task that must complete is still running.
     fn stall(&self, history: &ServiceObservations, now: u64) -> Option<Stall> {
         let duration = now.saturating_sub(history.changed_at);
         if duration < STALL_NOTICE {
@@ -729,7 +729,7 @@ impl<'a> ServiceView<'a> {
 }
 
 /// Returns the tasks that have exited with 0 and that Swarm doesn't replace right away, as for a job or with
-/// `restart_policy: {condition: on-failure}`.
+/// `restart_policy: {condition: on-failure}`. For a scheduled script, a waiting task can stand in for one.
 fn completed_tasks<'a>(
     service: &WatchedService,
     tasks: &[&'a WatchedTask],
@@ -747,7 +747,8 @@ fn completed_tasks<'a>(
     }
 
     if expectation.is_scheduled() {
-        // A *scheduled* script repeats by a long `restart_policy.delay`, so its newest task is the next run.
+        // A *scheduled* script repeats by a long `restart_policy.delay`, so between runs its newest task is the next
+        // run.
         return scheduled_runs(service, tasks, expectation);
     }
 
@@ -755,8 +756,8 @@ fn completed_tasks<'a>(
     newest.into_values().filter(is_complete).collect()
 }
 
-/// Returns a task for each slot of a scheduled script that has nothing to do until its next run. Such a script repeats
-/// by a long `restart_policy.delay`, during which its next task waits with the desired state `Ready`.
+/// Returns a task for each slot of a scheduled script that is between two runs, unless its last run failed. Such a
+/// script repeats by a long `restart_policy.delay`, during which its next task waits with the desired state `Ready`.
 fn scheduled_runs<'a>(
     service: &WatchedService,
     tasks: &[&'a WatchedTask],

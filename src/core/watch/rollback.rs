@@ -15,7 +15,7 @@ pub struct RollbackEffect {
 
 impl RollbackEffect {
     /// Finds out from an item of `GET /services` whether a rollback would stop tasks before replacing them, although
-    /// the service is updated with `order: start-first`. Returns the default, with no such effect, otherwise.
+    /// the service is updated with `order: start-first`, and if so, whether all at once. Otherwise returns the default.
     pub(super) fn read(service: &Value) -> Self {
         let spec = &service["Spec"];
         let previous = &service["PreviousSpec"];
@@ -26,7 +26,7 @@ impl RollbackEffect {
         if !update_starts_first || rollback_starts_first {
             return Self::default();
         }
-        // Without a previous spec, or with the same task template in it, no task is replaced.
+        // Without a previous spec, there is no rollback. With the same task template, assume that no task is replaced.
         if previous.is_null() || spec["TaskTemplate"] == previous["TaskTemplate"] {
             return Self::default();
         }

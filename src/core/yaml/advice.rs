@@ -39,8 +39,8 @@ impl Advice {
 
 /// Turns a YAML syntax error into the error that users see, with help and a fix if there is one.
 ///
-/// Error recovery has tried edits on a copy of `text`, and the one that worked suggests a cause, such as an unclosed
-/// quote. A message about that cause is preferred, then our wording of go-yaml's problem, and then go-yaml's own.
+/// Error recovery tries edits on a copy of `text`, and one that works may suggest a cause, such as an unclosed quote. A
+/// message about that cause is preferred, then our wording of go-yaml's problem, and then go-yaml's own.
 pub(super) fn explain(source: SourceId, text: &str, fault: &RecoveredError) -> Error {
     let failure = &fault.failure;
     let advice = by_cause(text, failure, fault.cause)

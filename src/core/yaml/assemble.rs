@@ -88,8 +88,8 @@ fn unknown_anchor(source: SourceId, alias: &UnknownAlias) -> Error {
 
 /// Returns the first location and the total number of the errors that were omitted because there were too many.
 ///
-/// There are two lists with a limit: the aliases without an anchor in `graph`, and the errors of decoding, whose
-/// omitted part is `of_decoder`.
+/// It combines what two lists omit: the aliases without an anchor in `graph`, and the errors of decoding, whose omitted
+/// part is `of_decoder`.
 fn unlisted_errors(
     source: SourceId,
     graph: &NodeGraph,

@@ -136,7 +136,8 @@ impl<'t> InputCursor<'t> {
 
         let last = self.peek(width - 1);
         // Columns count characters, so `at - inner` must be the index of a character: `inner` counts the UTF-8
-        // continuation bytes. `\r\n` has two characters, whereas a break outside ASCII is one of several bytes.
+        // continuation bytes. `\r\n` has two characters, whereas a break outside ASCII is one character of several
+        // bytes.
         let characters = if self.byte() < 0x80 { width } else { 1 };
         self.inner += width - characters;
         self.at += width;

@@ -31,7 +31,8 @@ pub fn network(spec: &NetworkSpec) -> Vec<SpecRefusal> {
     let mut refusals: Vec<_> = ranges.iter().filter_map(|it| it.subnet(has_ipv6)).collect();
 
     refusals.extend(name::dns(&spec.name, |fault| Refused::ObjectName(Object::Network, fault)));
-    // A swarm has a network called `ingress` for its routing mesh, so an ordinary network can't take that name.
+    // Assume that the swarm has its default routing mesh, called `ingress`, so an ordinary network can't take that
+    // name.
     if is_ingress(&spec.name) && !spec.ingress {
         let reason = Refused::IngressExists { name: INGRESS.to_owned() };
         refusals.push(SpecRefusal::new(Field::of("Name"), reason));

@@ -38,12 +38,12 @@ pub struct Placeholder {
     pub fields: Vec<Part>,
 }
 
-/// Returns the placeholders in `text`, such as `{{.Node.Hostname}}`, in order, each with the fields that it reads. It
-/// does not check that they are valid.
+/// Returns the placeholders in `text`, such as `{{.Node.Hostname}}`, in order, each with the fields of `.` that it
+/// names. It does not check that they are valid.
 pub fn placeholders(text: &str) -> Vec<Placeholder> {
     let placeholder = |action: Action| {
-        // `.Node.ID` is two words, so group each word with the fields that follow it. `$x.ID` and `(…).ID` are grouped
-        // only so that the filter below drops their `.ID`, which is no field of the template's data.
+        // `.Node.ID` is two words, so group a field with those that follow it. `$x.ID` and `(…).ID` are grouped only so
+        // that the filter below drops their `.ID`, which is not looked up in `.`.
         let chains = action.words.chunk_by(|left, right| {
             left.is_followed_by_field(right)
                 && matches!(

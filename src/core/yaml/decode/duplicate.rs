@@ -156,7 +156,7 @@ impl YamlDecoder<'_, '_> {
 }
 
 /// Guesses what a duplicate key was meant to hold, by adding to its `first` value the entries that only its `repeat`
-/// has.
+/// has. If `first` is null, `repeat` replaces it.
 ///
 /// Nothing is added if the two contradict each other, as two services of one name do in their `image`.
 fn join(first: &mut Node, repeat: Node) {

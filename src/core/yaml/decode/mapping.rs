@@ -68,7 +68,8 @@ impl YamlDecoder<'_, '_> {
     ) -> AliasPath {
         let graph = self.graph;
         let repeated = self.find_duplicates(id, route);
-        // Inside a mapping with duplicate keys, Docker reports no other error.
+        // Docker doesn't decode the content of a mapping with duplicate keys, so it reports no errors of decoding
+        // there.
         let route = AliasPath { is_muted: route.is_muted || !repeated.is_empty(), ..route };
 
         let start = entries.len();

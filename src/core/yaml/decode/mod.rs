@@ -153,7 +153,7 @@ impl YamlDecoder<'_, '_> {
         problem: String,
         help: &str,
     ) -> Option<&mut Error> {
-        // The node is inside a mapping with duplicate keys, where Docker reports nothing else.
+        // The node is inside a mapping with duplicate keys, whose content Docker doesn't decode.
         if route.is_muted {
             return None;
         }

@@ -81,7 +81,7 @@ impl YamlDecoder<'_, '_> {
         let GraphNodeShape::Alias { name, target } = self.graph.node(alias).shape else {
             return None;
         };
-        // The anchor is unknown, or aliases have already copied too much. Both are reported elsewhere.
+        // The anchor is unknown, or aliases have already copied too much. Neither is a new error at this point.
         if target == NONE || self.copies.is_closed {
             return None;
         }
@@ -98,8 +98,8 @@ impl YamlDecoder<'_, '_> {
     /// Counts a decoded node toward Docker's limit on the share of nodes that aliases copy. `route` has the aliases
     /// that lead to the node, if any.
     ///
-    /// The first time that the limit is exceeded, this reports the outermost of them, and sets `is_closed` so that no
-    /// further alias is expanded.
+    /// The first time that the limit is exceeded, this sets `is_closed` so that no further alias is expanded. It also
+    /// reports the outermost alias, unless `route` is muted.
     #[inline]
     pub(super) fn charge_node(&mut self, route: AliasPath) {
         if !route.is_copy() {

@@ -71,8 +71,8 @@ pub(super) struct IndentWidths {
 pub(super) fn steps(blocks: &[BlockCollection]) -> IndentWidths {
     let usual = |is_list: bool| {
         let mut counts: BTreeMap<usize, usize> = BTreeMap::new();
-        // The column of a block inside a list item, or in the middle of a line, follows from what precedes it. `old` is
-        // the column before formatting.
+        // The column of a block that is a list item, or starts in the middle of a line, follows from what precedes it.
+        // `old` is the column before formatting.
         for block in blocks.iter().filter(|it| it.is_list == is_list && it.begins_line) {
             let parent = block.parent.and_then(|at| blocks.get(at)).filter(|it| !it.is_list);
             if let Some(parent) = parent {

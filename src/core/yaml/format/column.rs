@@ -27,8 +27,8 @@ struct Columns<'a> {
     changes: Vec<Change>,
 }
 
-/// Plans the indentation of a YAML document from its tokens, the `pieces`. Sets the `shift` of each line to the number
-/// of columns by which it moves, and returns the edits of the spaces within lines, as after `:`.
+/// Plans the indentation of a YAML document from its tokens, the `pieces`. Sets the `shift` of each line with a token
+/// to the number of columns by which it moves, and returns the edits of the spaces within lines, as after `:`.
 ///
 /// `wanted` has the indexes of the lines that are selected for formatting.
 pub(super) fn place(
@@ -115,8 +115,8 @@ impl Columns<'_> {
         self.open.push(number);
     }
 
-    /// Formats the space before a token that doesn't start a list or mapping: its indentation if it begins a line, and
-    /// otherwise the gap after the previous token `last`.
+    /// Formats the space before a token that doesn't start an indented list or mapping: its indentation if it begins a
+    /// line, and otherwise the gap after the previous token `last`.
     fn place_piece(&mut self, piece: &YamlPiece, last: Option<&YamlPiece>) {
         if !self.begins_line(piece.start) {
             return self.normalize_gap(piece, last);
@@ -126,7 +126,7 @@ impl Columns<'_> {
         let is_selected = self.wanted.contains(&(piece.start.line as usize))
             && self.wanted.contains(&last_line(piece, self.lines));
         let new = match self.innermost() {
-            // A line inside brackets moves as far as the line that opens them.
+            // A line inside brackets moves as far as the line that opens the outermost ones.
             _ if self.brackets > 0 => old.saturating_add_signed(self.bracket_shift),
             // A further key or dash stays aligned with its block.
             Some(block) if block.old == old => block.new,
@@ -172,7 +172,7 @@ impl Columns<'_> {
     }
 
     /// Prepares the lines after the token `piece` for reindenting. It counts the open brackets, and moves the
-    /// continuation lines of a scalar with the enclosing block.
+    /// continuation lines of a scalar with the enclosing brackets or block.
     fn track_brackets_and_scalars(&mut self, piece: &YamlPiece) {
         match piece.kind {
             YamlPieceKind::OpenList | YamlPieceKind::OpenMap => {

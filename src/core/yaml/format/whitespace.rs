@@ -101,8 +101,8 @@ pub(super) fn add_space_after_hashes(
     }
 }
 
-/// Adds the edits that make the file end with exactly one line break, if the selected `lines` include its last one.
-/// `pieces` are the tokens of the file.
+/// Adds a missing final line break and removes the blank lines at the end, if the selected `lines` include the last one
+/// of the file. `pieces` are the tokens of the file.
 pub(super) fn end_with_one_break(
     text: &str,
     pieces: &[YamlPiece],
@@ -114,7 +114,7 @@ pub(super) fn end_with_one_break(
     let is_block_scalar = |it: &YamlPiece| {
         matches!(it.kind, YamlPieceKind::Scalar(ScalarStyle::Literal | ScalarStyle::Folded))
     };
-    // If the last line continues a `|` or `>` scalar, a new line break would become part of its value.
+    // If the last line continues a `|` or `>` scalar, a new line break could become part of its value.
     let ends_in_scalar = last.role == LineRole::Inner && last_token.is_some_and(is_block_scalar);
     let lacks_break = last.end == last.next;
     if lacks_break && !ends_in_scalar && last.role != LineRole::Blank {

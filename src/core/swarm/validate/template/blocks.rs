@@ -151,8 +151,8 @@ impl<'a> Reader<'a> {
     /// Reads a pipeline of a Go template, such as `.Node.ID | printf "%s"`, and returns its value for the sample task.
     /// `context` names the construct that has it, such as `if`.
     ///
-    /// Only a syntax error is returned. An error during evaluation becomes the result of the whole template instead,
-    /// unless a syntax error follows.
+    /// Only a syntax error is returned. If the sample task is certain to get here, an error during evaluation becomes
+    /// the result of the whole template instead, unless a syntax error follows.
     fn pipeline(
         &mut self,
         words: &[TemplateWord<'a>],
@@ -301,7 +301,7 @@ impl<'a> Reader<'a> {
 
         let message = format!("template {} not defined", go_quote(&name));
         let value = Err(ExpressionError::Misuse(TemplateMisuse::UndefinedTemplate, message));
-        // The error points at the name, and quotes the call without its `}}`.
+        // The error points at the name. The `}}` is left out of the words, because `report` adds the braces.
         let place = ActionLocation { at: words[1].at, words: &words[..words.len() - 1] };
         self.settle(ExpressionResult { value, place }.report(self.template).map(|_| None));
     }

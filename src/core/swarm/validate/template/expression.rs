@@ -188,8 +188,8 @@ impl<'w, 'a> Draft<'w, 'a> {
     }
 }
 
-/// Returns the number of words in the `$a :=` or `$a, $b :=` with which a pipeline of a Go template starts, or 0 if
-/// there is none. `context` names the construct that has the pipeline. Only `range` may declare two variables.
+/// Returns the number of words in the `$a :=`, `$a =` or `$a, $b :=` with which a pipeline of a Go template starts, or
+/// 0 if there is none. `context` names the construct that has the pipeline. Only `range` may declare two variables.
 fn declaration_length(words: &[TemplateWord], context: &str) -> Result<usize, TemplateStop> {
     use TemplateWordKind::{Assignment, Comma, End, Variable};
 

@@ -44,8 +44,8 @@ impl TemplateStop {
         Self::syntax(word, format!("unexpected {shown} in {context}"))
     }
 
-    /// Returns Docker's error for a `template` that can't be parsed. `action` is the offset of the `{{ }}` that was
-    /// being read, and `expansion` is the name that Swarm gives every template.
+    /// Returns Docker's error for a `template` that can't be parsed. `action` is the offset of the latest `{{ }}` that
+    /// is not a comment, and `expansion` is the name that Swarm gives every template.
     pub(super) fn fault(self, template: &str, action: usize) -> TemplateFault {
         let line = |at: usize| 1 + template[..at].matches('\n').count();
         let (at, kind, message) = match self {
@@ -55,7 +55,7 @@ impl TemplateStop {
                 (at, TemplateFaultKind::UnknownFunction, message)
             }
             Self::Invalid { at, flaw, text } => {
-                // If an invalid token is on a later line than its `{{`, Go's message names that line too.
+                // If an invalid token is on a later line than `action`, Go's message names both lines.
                 let origin = match (line(action), flaw) {
                     (first, _) if first == line(at) => String::new(),
                     (first, TemplateWordError::OpenAction) => {
