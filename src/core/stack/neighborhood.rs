@@ -42,7 +42,7 @@ pub struct NeighborRelation {
 /// Takes the indexes of a stack and of another one. Returns `None` if they do not share a swarm.
 type Relate = Box<dyn Fn(usize, usize) -> Option<NeighborRelation> + Send + Sync + RefUnwindSafe>;
 
-/// The owners of a key, in the order of the stacks. Each is the index of a stack and of its service.
+/// The owners of a key, with the stacks that are left out last. Each is the index of a stack and of its service.
 type Owners = Arc<Vec<(usize, Option<usize>)>>;
 
 type Index<K> = FxHashMap<K, Owners>;
@@ -72,7 +72,7 @@ impl StackDirectory {
     /// Creates the directory in which the stacks of a run look each other up.
     ///
     /// `standings` has an entry for each of the `stacks`, which says whether the commands that deploy most stacks leave
-    /// it out. Lookups return such stacks last. `relate` takes two indexes into `stacks`, and returns the relation of
+    /// it out. The indexes list such stacks last. `relate` takes two positions in `stacks`, and returns the relation of
     /// the first to the second, or `None` if they don't share a swarm.
     pub fn new(
         stacks: Vec<Arc<NeighborStack>>,
@@ -116,7 +116,7 @@ impl StackDirectory {
         };
 
         let mut stacks: Vec<_> = self.stacks.iter().enumerate().collect();
-        // Lookups return the owners in this order, so the stacks that the usual deploy commands leave out come last.
+        // The owners of a key keep this order, so the stacks that the usual deploy commands leave out come last.
         stacks.sort_by_key(|(at, _)| self.standings[*at].is_left_out);
         for (at, stack) in stacks {
             add(K::of_stack(stack), (at, None));

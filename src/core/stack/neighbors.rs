@@ -127,7 +127,7 @@ pub struct NeighborService {
 /// Extracts the parts of a stack that the other stacks of its swarm are checked against, such as its ports and subnets.
 /// `name` is the name of the stack, and `file` is a file that declares it.
 pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
-    // Subnets are compared between the overlay networks that deploys create. One with an unset variable is not known.
+    // Collect the subnets of the stack's own overlay networks. One with an unset variable is not known.
     let is_created_overlay = |network: &&Named<Network>| {
         network.external.is_none() && network.driver.as_ref().is_none_or(|it| it.value == "overlay")
     };
@@ -161,8 +161,8 @@ pub fn of_stack(stack: &Stack, name: &str, file: &str) -> NeighborStack {
 fn of_service(service: &Named<Service>, stack: &Stack, stack_name: &str) -> NeighborService {
     let names = names(service, stack).into_iter().map(|(network, name)| (network, name.to_owned()));
 
-    // `names` covers external and explicitly named networks. But another stack can also join any other network under
-    // its prefixed name, such as `shop_backend`.
+    // `names` covers external and explicitly named networks. But another stack can also join one of the other declared
+    // networks under its prefixed name, such as `shop_backend`.
     let is_prefixed = |network: &&Named<Network>| {
         network.external.is_none()
             && text(network.value.name.as_ref()).is_empty()

@@ -162,8 +162,8 @@ fn has_several_assumed_nodes(signs: NodeSigns, service: &Service) -> HoldsOnNode
     if nodes.eligible(service).len() <= 1 {
         HoldsOnNodes::No
     } else if !signs.is_complete {
-        // The user named the file, instead of it being found in its repository. The lack of a sign is then no evidence
-        // against that further worker.
+        // The lack of a sign is no evidence against that further worker, as for a file that the user names and that its
+        // repository doesn't deploy.
         HoldsOnNodes::Yes
     } else if signs.has_second_node {
         HoldsOnNodes::WithMoreNodes("one worker")

@@ -38,7 +38,8 @@ pub struct StackRefusal {
     /// Docker's name for the field, such as `Deploy.Resources.Limits.memory`, or the path of a
     /// file. Empty if the message has neither.
     pub field: String,
-    /// Docker's message for this problem alone. [`StackProblem::answer`] returns it too.
+    /// The part of Docker's message that describes this problem. [`StackProblem::answer`] returns the whole message,
+    /// which can have a heading.
     pub text: String,
     /// The priority within a step. Docker prints the error with the highest weight.
     pub weight: usize,
@@ -115,7 +116,7 @@ impl StackProblem {
         }
     }
 
-    /// Like [`StackProblem::new`], for a value that is not used through an alias.
+    /// Like [`StackProblem::new`], but the problem has no `via`, and is not blamed on an unset variable.
     pub fn at(fact: StackProblemDetails, span: Span) -> Self {
         Self::new(fact, ValueLocation::at(span))
     }

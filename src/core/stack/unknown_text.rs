@@ -13,7 +13,7 @@ use crate::stack::{Stack, StackProblem, StackProblemDetails, substitution_marker
 /// The statements of Jinja that can print text, or that start a branch which is not read.
 const PRINTING_STATEMENTS: [&str; 5] = ["block", "call", "elif", "else", "include"];
 
-/// Drops the schema errors that arise only because the files are checked without the values that the deploy supplies.
+/// Drops the schema errors about empty values and repeated items that may go away once the deploy supplies its values.
 ///
 /// For example, a key that `{% include %}` fills looks empty, and two ports from different variables look equal. Such a
 /// duplicate is also marked as caused by a variable if that is unset.

@@ -57,8 +57,8 @@ fn dockers_choice<'p>(refused: &[RefusedProblem<'p>]) -> Option<RefusedProblem<'
 
 /// Returns the lines of Docker's error message, given the problem `chosen` at which it stops.
 ///
-/// Docker prints most errors alone. But it lists all decoding errors of one service together, and all forbidden keys of
-/// a file. `refused` has the problems of the same step of the deploy.
+/// Docker prints most errors alone. But it lists together all decoding errors of one service or top-level section, and
+/// all forbidden keys of a file. `refused` has the problems of the same step of the deploy.
 fn lines_printed_with(chosen: &StackProblem, refused: &[RefusedProblem]) -> Vec<String> {
     let together = chosen.together();
     let is_printed = |other: &StackProblem| match together {

@@ -117,7 +117,7 @@ impl<'a> LifetimeClues<'a> {
     /// Returns the image if it is that of a known server, and the command starts that server. Such
     /// images also have clients and tools, as for a backup.
     fn server_of_image(&self) -> Option<RecognizedImage<'a>> {
-        // A known image without a purpose or a port, such as `alpine` or `python`, has no server.
+        // Assume that an image of the kind `Other` without a known port, such as `alpine` or `python`, has no server.
         let known = image::recognize_image(self.image)
             .filter(|it| it.product.kind != Kind::Other || !it.product.ports.is_empty())?;
 
@@ -126,7 +126,8 @@ impl<'a> LifetimeClues<'a> {
             [known.name(), known.program().origin()].map(|it| it.rsplit('/').next().unwrap_or(it));
         let starts_server = |command: &ProgramInvocation| {
             let mut words = command.words.iter().map(|it| program_name(&it.text));
-            // The start script of an image executes its arguments, so skip it and any options to find the program.
+            // Assume that a script such as `docker-entrypoint.sh` executes its arguments. Skip it and any options to
+            // find the program.
             let first = words.find(|it| !it.starts_with('-') && !it.contains("entrypoint"));
             let first = first.unwrap_or_default();
             // A server is often named after its product, with an optional `d` or `-server`, as in `redis-server`.
@@ -136,7 +137,8 @@ impl<'a> LifetimeClues<'a> {
                     .any(|it| matches!(first.strip_prefix(it), Some("" | "d" | "-server")))
         };
 
-        // Without a command, or with one such as `--port 6380`, the image starts its default program.
+        // Unless its entrypoint is replaced, the image is assumed to start its default program if there is no command,
+        // or one such as `--port 6380`.
         let has_only_options =
             self.entrypoint.is_empty() && self.command.first().is_none_or(|it| it.starts_with('-'));
         (has_only_options || CommandLine::of(&self.words()).commands.iter().any(starts_server))

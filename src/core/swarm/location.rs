@@ -215,7 +215,8 @@ pub(super) struct ObjectLocations<'a> {
 impl<'a> ObjectLocations<'a> {
     /// Indexes the locations of networks, secrets or configs. `all` has each object with its custom `name`, if any.
     ///
-    /// An object is located at its key. With `points_at_name`, one that has a custom `name` is located at that value.
+    /// An object is located at its key. One that has a custom `name` is located at that value if `points_at_name` is
+    /// set, or if the name has an unset variable.
     pub(super) fn of<T: 'a>(
         all: impl DoubleEndedIterator<Item = (&'a Named<T>, Option<&'a Text>)>,
         points_at_name: bool,

@@ -93,8 +93,8 @@ fn network_problems(stack: &Stack, specs: &Specs) -> Vec<StackProblem> {
                 Refused::Subnet { subnet, .. } | Refused::Address { subnet, .. } => subnet,
                 _ => &spec.name,
             };
-            // The real deploy may be valid if only it knows a part of the text, as in `subnet: ${SUBNET}`, or if the
-            // stack's name is a guess.
+            // The real deploy may be valid if only it knows a part of the text, as in `subnet: ${SUBNET}`, or if only a
+            // guessed name is refused.
             let is_unknown = stack.unknown_values.occur_in(refused_text);
             if is_unknown || is_from_guessed_name(stack, &refusal, &spec.name, &spec.labels) {
                 continue;

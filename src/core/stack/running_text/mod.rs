@@ -85,14 +85,14 @@ impl Difference {
     /// Adjusts this for an entry of `environment`. Reports don't list the running values of those, so only some need a
     /// search for the commit that deployed them.
     ///
-    /// `may_lose_value` says that a field which the deploy changes uses a variable that is set to an empty string.
+    /// `may_lose_value` says that the deploy changes a field of the same service that uses an emptied variable.
     fn in_environment(self, may_lose_value: bool) -> Self {
         match self {
             // The commit shows which part of the text came from that variable.
             Self::Certain if may_lose_value => Self::Certain,
             // A finding can still quote a value that the deploy replaces.
             Self::Certain => Self::Quotable,
-            // No report can show any other entry.
+            // Assume that no report shows any other entry.
             _ => Self::Unseen,
         }
     }
@@ -279,8 +279,8 @@ impl DifferingObject {
     /// Adds the `fields` of the spec that a service had before its last update, so that their secrets can be hidden
     /// too. Skips those that the deploy sends anyway.
     ///
-    /// A report quotes that spec only if the deploy changes the service, or if the service `has_other_news`, such as a
-    /// task with an error.
+    /// A report is assumed to quote that spec only if the deploy certainly changes a text of the service, or if the
+    /// service `has_other_news`, such as a new image or a task with an error.
     pub(crate) fn add_previous(
         &mut self,
         fields: Vec<TextField>,

@@ -126,7 +126,7 @@ impl<'a> Pattern<'a> {
     pub(super) fn match_places(self, running: &'a str) -> Vec<Capture<'a>> {
         let written = self.words();
         let running: Vec<&str> = running.split_whitespace().collect();
-        // A running word that the pattern has too is not the value of a variable.
+        // Assume that a running word that the pattern has too is not the value of a variable.
         let unchanged: BTreeSet<&str> = written.iter().map(|it| it.text).collect();
 
         let mut captures = Vec::new();

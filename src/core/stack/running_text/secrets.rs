@@ -65,8 +65,8 @@ impl SuppliedSecrets {
 
 impl RunningTexts {
     /// Returns the parts of the running texts that are secrets, so that reports can hide them. They are found by their
-    /// places: where the stack files or a commit have a variable such as `${TOKEN}`, or one of the `known` secrets of
-    /// today's deploy.
+    /// places: where the stack files or a commit have a variable such as `${TOKEN}`, or where today's files have one of
+    /// the `known` secrets. The passwords that a matching commit has in plain text count too.
     pub(crate) fn secrets(&self, known: &BTreeSet<&str>) -> BTreeSet<String> {
         let mut unknown = self.today.unknown.clone();
         unknown.extend(&[KNOWN_SECRET.to_owned()]);

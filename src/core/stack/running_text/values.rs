@@ -45,8 +45,8 @@ impl RunningTexts {
 }
 
 /// Records in `values` what a `running` text has for each variable of a `pattern` that the shell has `emptied`, which
-/// means set to an empty string. It is called for each version of the stack files, and skips a variable whose place in
-/// the text is not certain.
+/// means set to an empty string. Skips a variable whose place in the text is not certain. `values` can already have the
+/// results for other versions of the stack files.
 pub(super) fn record(
     values: &mut BTreeMap<String, RunningValue>,
     pattern: Pattern,

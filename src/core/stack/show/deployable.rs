@@ -66,8 +66,8 @@ fn deployable(written: &Named<Service>) -> Item {
     out.item()
 }
 
-/// Prepares a merged service to be written as a stack file again. Drops its `x-` extensions, and corrects the repeated
-/// list items and overflowed sizes that Docker would not read back.
+/// Prepares a merged service to be written as a stack file again. Drops its `x-` extensions, and corrects the
+/// capabilities, extra hosts and memory sizes that Docker would not read back.
 fn correct_values(service: &mut Service) {
     service.extras.clear();
     for capabilities in [&mut service.cap_add, &mut service.cap_drop] {

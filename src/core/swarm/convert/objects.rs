@@ -7,7 +7,8 @@ use crate::swarm::convert::{SpecConverter, map, owned, path};
 use crate::swarm::spec::{ConfigSpec, Data, Driver, SecretSpec};
 
 impl SpecConverter<'_> {
-    /// Returns the secrets that the stack creates, sorted by name. Those with an unreadable file are left out.
+    /// Returns the secrets that the stack creates, sorted by name. Leaves out those whose file is reported as
+    /// unreadable.
     ///
     /// External secrets are not created. The value of the others comes from their `file`, or from a `driver`, in
     /// which case the spec has no data.
@@ -40,8 +41,8 @@ impl SpecConverter<'_> {
         specs
     }
 
-    /// Returns the configs that the stack creates, sorted by name. External ones, and those with an unreadable file,
-    /// are left out.
+    /// Returns the configs that the stack creates, sorted by name. External ones, and those whose file is reported as
+    /// unreadable, are left out.
     pub(super) fn configs(&mut self) -> Vec<ConfigSpec> {
         let stack = self.stack;
         let mut specs = Vec::new();

@@ -26,7 +26,7 @@ impl Privileges {
     pub fn apply_security_option(&mut self, option: &str) -> bool {
         // `label=level:s0` has both separators.
         let parts = option.split_once('=').or_else(|| option.split_once(':'));
-        // An option without a value, such as `no-new-privileges`, is turned on.
+        // Without a value, `no-new-privileges` is turned on.
         match parts.unwrap_or((option, "true")) {
             ("no-new-privileges", value) => {
                 // This covers `true`, `True` and `1`.

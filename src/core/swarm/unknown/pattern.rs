@@ -54,7 +54,7 @@ pub(crate) fn fill(pattern: &mut Value, known: &Value, names: &Placeholders) {
         (Value::Object(fields), Value::Object(others)) => {
             for (key, value) in fields {
                 match (value, others.get(key)) {
-                    // Unlike in other lists, the position of a word in a command matters.
+                    // The words of a command are matched by their places too, and not only by their text.
                     (Value::Array(own), Some(Value::Array(other)))
                         if COMMANDS.contains(&key.as_str()) =>
                     {
@@ -86,7 +86,7 @@ fn fill_command(pattern: &mut Vec<Value>, known: &[Value], names: &Placeholders)
         return;
     }
 
-    // A word of `known` can be a variable's value only if the pattern doesn't have it literally. Each is used once.
+    // Take a word of `known` for a variable's value only if the pattern doesn't have it literally. Each is used once.
     let is_free = |word: &Value| !has_unknown(word, names) && !pattern.contains(word);
     let mut free: Vec<usize> = (0..known.len()).filter(|at| is_free(&known[*at])).collect();
     for index in 0..pattern.len() {
@@ -130,7 +130,7 @@ fn fill_list(pattern: &mut Vec<Value>, known: &[Value], names: &Placeholders) {
 
     let is_known = |it: &Value| !has_unknown(it, names);
     let mut unmatched: Vec<&Value> = known.iter().filter(|it| is_known(it)).collect();
-    // An item that the pattern has too, apart from what the manager adds, is not the value of a variable.
+    // An item that the pattern has too, apart from what the manager adds, is not taken for the value of a variable.
     unmatched.retain(|other| !pattern.iter().any(|item| is_within(item, other)));
 
     for item in pattern.iter_mut().filter(|it| !is_known(it) && !known.contains(it)) {

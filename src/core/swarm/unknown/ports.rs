@@ -55,7 +55,7 @@ impl<'a> VariablePort<'a> {
             published,
             transport: port.transport(),
             is_ingress: text(port.mode.as_ref()) != "host",
-            // A refusal of it holds for any port number, so it must not be blamed on an unset variable.
+            // A refusal of it holds for any port number but 0, so it must not be blamed on an unset variable.
             place: ValueLocation { written: SourceMapping::Interpolated { unset: false }, ..place },
         })
     }
@@ -80,8 +80,8 @@ pub(crate) struct PortRefusal<'a> {
     pub other: Option<Other>,
 }
 
-/// Returns the manager's refusals of ports that have a variable which only the deploy knows. They hold for any value,
-/// as when two services publish `${PORT}:80`.
+/// Returns the manager's refusals of ports that have a variable which only the deploy knows. They hold for any port
+/// number but 0, as when two services publish `${PORT}:80`.
 ///
 /// `name_of` gives the name of a service in the swarm.
 pub(crate) fn refusals(
@@ -161,8 +161,8 @@ fn refusals_for_any_target(
         let service = port.service.name.value.as_str();
         let place = port.number.place;
         let key = (port.number.value, port.transport);
-        // Find an earlier service whose port conflicts with this one. Skip it if both targets are known, because the
-        // validation of the specs reports that.
+        // Compare this port with the first one that has the same number and protocol. Skip a conflict if both targets
+        // are known, because the validation of the specs reports that.
         let holder = first_holders.get(&key).filter(|it| it.has_hidden_conflict_with(&port));
 
         // With `endpoint_mode: dnsrr`, a service can't publish any port on the routing mesh.
@@ -183,7 +183,8 @@ fn refusals_for_any_target(
     found
 }
 
-/// Returns why the manager refuses a `port` such as `${PORT}:80` for any value, and the port that it conflicts with.
+/// Returns why the manager refuses a `port` such as `${PORT}:80` for any number but 0, and the port that it conflicts
+/// with.
 ///
 /// `same` has the stack's earlier ports with the same published text and protocol, in the order of their services.
 /// `name_of` gives the name of a service in the swarm.

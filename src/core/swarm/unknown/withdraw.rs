@@ -14,7 +14,8 @@ use crate::value::constraint;
 use crate::value::keyword::MountType;
 use crate::value::namespace::Namespace;
 
-/// Takes the values that only the deploy knows out of the `specs`, and records them in `specs.facts`.
+/// Takes values that only the deploy knows, such as numbers and keywords, out of the `specs`, and records them in
+/// `specs.facts`. Free text, such as an image or a label, keeps its `${NAME}`.
 ///
 /// For `replicas: ${COUNT}`, a converted spec has a stand-in number, which must not be planned or compared like a real
 /// one.
@@ -118,8 +119,8 @@ impl<'a> Withdrawal<'a> {
         }
     }
 
-    /// Removes the list items with a value that only the deploy knows from a `spec`, such as the port `${PORT}:80`, and
-    /// records them in `self.parts`.
+    /// Removes list items such as constraints, ports and mounts from a `spec` if they have a value that only the deploy
+    /// knows, as `${PORT}:80` does, and records them in `self.parts`.
     fn lists(&mut self, service: &Service, spec: &mut ServiceSpec) {
         let task = &mut spec.task_template;
         if let Some(placement) = &mut task.placement {
