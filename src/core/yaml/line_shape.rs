@@ -56,7 +56,7 @@ impl<'t, L> LineShape<'t, L> {
         self.dash > 0
     }
 
-    /// Whether the line is a key or a list item, rather than part of a scalar.
+    /// Whether the line looks like a key or a list item. A line inside a scalar can look like one too.
     pub fn is_entry(&self) -> bool {
         self.is_item() || self.key.is_some()
     }

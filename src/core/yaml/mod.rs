@@ -322,7 +322,7 @@ pub fn slip_in_value(text: &str, span: Span, schema: Schema) -> Option<TypingSli
 /// Builds the document for a `text` with syntax errors from the `graph` of its repaired copy, with locations in `text`.
 ///
 /// `end` says how parsing the copy ended. `early_aliases` are the aliases without an anchor before the first syntax
-/// error, which Docker reports first.
+/// error. Docker stops at the first of them.
 fn repaired<'t>(
     source: SourceId,
     text: &'t str,

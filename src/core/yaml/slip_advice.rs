@@ -21,7 +21,8 @@ impl TypingSlip {
     /// Builds the message, the help and the fix for a *slip* in `text`, which is a missing or wrong dash, colon or
     /// space. `edits` correct it.
     ///
-    /// If another slip explains the line equally well (`alternative`), the message names both, and no fix is offered.
+    /// If another slip explains the line equally well (`alternative`), no fix is offered, and the message names both if
+    /// their kinds differ.
     pub(super) fn new(
         source: SourceId,
         text: &str,

@@ -18,8 +18,8 @@ pub enum Step {
     Alias { line: u32, column: u32 },
 }
 
-/// Lists the nodes of all YAML documents up to the first error, and returns Docker's message for that error. Tests
-/// compare the result with that of go-yaml, Docker's parser.
+/// Lists the nodes of the YAML documents before the first one with a syntax error or an unknown anchor, and returns
+/// Docker's message for that error. Tests compare the result with that of go-yaml, Docker's parser.
 pub fn trace(text: &str) -> (Vec<Step>, Option<String>) {
     let is_json = false;
     let mut composer = Composer::new(text, OutlineExtent::Everything, is_json);

@@ -33,8 +33,8 @@ struct OpenConstraint {
     choices: Vec<String>,
 }
 
-/// Returns the `stacks` with a value for each constraint such as `node.hostname == ${DB_NODE}`, whose variable is
-/// unknown. It chooses the values with which the tasks fit best, so that a shortage of room holds for any value.
+/// Returns the `stacks` with values for constraints such as `node.hostname == ${DB_NODE}`, whose variable is unknown.
+/// It chooses the values with which the tasks fit best, so that a shortage of room holds for any value.
 ///
 /// `shortage` measures how badly some stacks fit. If there are too many combinations to find one that fits, the
 /// constraints stay out of the specs.
@@ -108,7 +108,8 @@ fn with_combination(
 }
 
 /// Finds the constraints with an unknown value, such as `node.hostname == ${DB_NODE}`, and the values to try for each.
-/// The services of one stack that have the same constraint share an entry, because they get the same value.
+/// At most one counts for each service. The services of one stack that have the same constraint share an entry, because
+/// they get the same value.
 fn open_constraints(stacks: &[SimulatedStack], cluster: &Cluster) -> Vec<OpenConstraint> {
     let mut open: Vec<OpenConstraint> = Vec::new();
     for (stack, SimulatedStack { member, .. }) in stacks.iter().enumerate() {
@@ -117,7 +118,7 @@ fn open_constraints(stacks: &[SimulatedStack], cluster: &Cluster) -> Vec<OpenCon
         for (key, spec) in &member.specs.services {
             let unknown =
                 member.specs.facts.of(spec).unknown.iter().flat_map(ServiceUnknowns::equalities);
-            // Values can be tried for a hostname, an ID or a label. The labels of made-up nodes prove nothing.
+            // Values can be tried for a hostname, an ID or a node label. The labels of made-up nodes prove nothing.
             let applicable = unknown.filter(|(it, _)| {
                 is_key_of_one_node(it)
                     || (it.starts_with("node.labels.") && !member.has_assumed_nodes)
@@ -127,7 +128,7 @@ fn open_constraints(stacks: &[SimulatedStack], cluster: &Cluster) -> Vec<OpenCon
             if let Some(equality) = applicable.min_by_key(|(it, _)| !is_key_of_one_node(it)) {
                 users.entry(equality).or_default().push(key.clone());
             } else if is_pinned_by_unknown_label(spec, member) {
-                // A single task with local data needs a label, but the labels of the nodes are unknown. Such a label
+                // A single task with local data needs a label, but the labels of the nodes are unknown. Assume that it
                 // selects one node, so a hostname stands in for it. The service's key takes the place of the value, so
                 // that each such service gets a choice of its own.
                 users.entry(("node.hostname", key)).or_default().push(key.clone());
@@ -183,8 +184,8 @@ fn choices(
         let is_hopeless = is_excluded || matches!(ready[..], [only] if is_too_small(only, specs));
         // If the services already run, the real value probably selects their current nodes.
         let is_elsewhere = !indexes.iter().any(|it| occupied.contains(it));
-        // A label on a service with data is there to select one node, so fewer nodes rank higher. For other services,
-        // more nodes do.
+        // Assume that a label on a service with data is there to select one node, so fewer nodes rank higher. For other
+        // services, more nodes do.
         let breadth = if has_data { ready.len() } else { usize::MAX - ready.len() };
         // Different variables probably name different nodes.
         let rivals = earlier.iter().filter(|it| it.choices[0] == choice).count();

@@ -165,7 +165,7 @@ impl Runner<'_> {
     ) {
         let Request { levels, disk, .. } = self.prepared.context.request;
         let mut input = self.prepared.for_rules(self.sources);
-        // To save time, a search of the Git history prepares a stack without access to the files that it names. The
+        // To save time, a search of the Git history can prepare a stack without access to the files that it names. The
         // rules about changes need those files to give the same result as in `swarm-plan diff`.
         if deployment.diff.is_some() {
             input.surroundings.files = Some(disk);
@@ -204,7 +204,8 @@ impl Runner<'_> {
         }
     }
 
-    /// Runs the rules about the changes in `diff`, after gathering the facts that they need into `found.change`.
+    /// Runs the rules about the changes in `diff`, after gathering the facts that they need into `found.change`. Then
+    /// adjusts the findings so far, as for a global service that loses its last node.
     ///
     /// `observer` supplies what the deploy changes beyond its specs, such as edits of mounted files. `view` gives the
     /// rules the simulation of the swarm, if there is one.
@@ -233,7 +234,7 @@ impl Runner<'_> {
         self.run(rules::checking(Subjects::CHANGES), deployment, view, found);
         super::stopped_services::report(diff, scope.rules, found);
 
-        // A service that a later commit has added is no leftover, so no help may remove it.
+        // A service that a later commit or another branch has added is no leftover, so no help may remove it.
         for help in found.listed.iter_mut().flat_map(Finding::helps_mut) {
             help.drop_removals(&added_later);
         }
@@ -245,8 +246,8 @@ impl Runner<'_> {
         let PreparedDeploy { stack, context, .. } = self.prepared;
         let mut diff = self.prepared.compare()?;
 
-        // `diff.left` lists the running objects that the files lack. A service that could not be read has not been
-        // removed from the file, so it does not belong there.
+        // `diff.left` lists the objects that the files lack, but that stay in the swarm. A service that could not be
+        // read has not been removed from the file, so it does not belong there.
         let namespace = Namespace(context.request.stack_name);
         diff.left.retain(|left| {
             let key = namespace.strip(&left.name);
@@ -333,8 +334,8 @@ fn rests_on_inventory(finding: &Finding<Stated>, cluster: &Cluster) -> bool {
 /// Adds a note to a `finding` about pending tasks that names its *rivals*: the other stacks that take up the room of
 /// its service, although they might be deployed after it.
 ///
-/// Whichever of these stacks is deployed last has the shortage. Their findings get the same cause, so that a report
-/// shows only one.
+/// Whichever of these stacks is deployed last has the shortage. Findings that name the same stacks get the same cause,
+/// so that a report can treat them as copies.
 fn name_rivals(finding: &mut Finding<Stated>, in_swarm: &StackInSwarm, simulation: &Simulation) {
     let Some(key) = &finding.service else { return };
     let mut stacks = in_swarm.rivals_of(key, simulation);
@@ -365,8 +366,7 @@ fn drop_passing_waits(
     simulation: &Simulation,
     found: &mut CollectedFindings,
 ) {
-    // The plan is slow to compute. It changes nothing if no running tasks are known, or if no finding is about pending
-    // ones.
+    // The plan is slow to compute, so skip it if the old tasks are unknown, or if no finding is about pending ones.
     if simulation.cluster().tasks.is_none() || !found.listed.iter().any(is_of_pending) {
         return;
     }

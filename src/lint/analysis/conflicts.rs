@@ -9,20 +9,20 @@ use swarm_plan_core::stack::Stack;
 
 use crate::analysis::DeployContext;
 
-/// Returns the first marker of an unfinished Git merge, `<<<<<<<`, in each input of a deploy. Docker deploys a config
-/// such as `nginx.conf` with such markers without complaint.
+/// Returns the first marker of an unfinished Git merge, `<<<<<<<`, in each stack file, config, script and loaded env
+/// file of a deploy. Docker deploys a config such as `nginx.conf` with such markers without complaint.
 ///
 /// `env_files` are the absolute paths of the env files that the deploy loads. An `env_file` of a service needs no
 /// search, because Docker refuses the markers there.
 ///
-/// Files other than stack files are added to `sources`, so that the returned spans can point into them.
+/// Except for stack files, each file with a marker gets a stand-in in `sources`, into which its span points.
 pub(super) fn find(
     stack: &Stack,
     context: &DeployContext,
     env_files: &BTreeSet<PathBuf>,
     sources: &mut Sources,
 ) -> Vec<Span> {
-    // Start with the markers that were found in the deploy scripts. Lines count from 0.
+    // Start with the markers that were found in the deploy scripts and their env files. Lines count from 0.
     let mut marker_line_by_path: BTreeMap<PathBuf, usize> = context.method.conflicts.clone();
 
     // The text of some configuration files is already in memory.
@@ -31,7 +31,7 @@ pub(super) fn find(
         marker_line_by_path.extend(first_line(text).map(|line| (path.into(), line)));
     }
 
-    // Read the other configs and the env files. `context.configs` lists only files that are readable and small.
+    // Read the other configs and the env files. `stack.context.configs` lists only readable, small files.
     let configs = stack.context.configs.keys().filter(|it| !contents.contains_key(*it));
     for path in configs.map(Path::new).chain(env_files.iter().map(PathBuf::as_path)) {
         let Ok(Ok(text)) = context.request.disk.read(path).map(|it| FileKind::Other.decode(&it))
@@ -44,8 +44,8 @@ pub(super) fn find(
     let mut markers: Vec<Span> =
         stack.files.iter().filter_map(|it| first_marker(it.source, sources)).collect();
     for (path, line) in marker_line_by_path {
-        // A report could not mask the secrets in these files, so it gets only the marker instead of their text. Empty
-        // lines before it keep its line number, which is then also its offset.
+        // These files can hold secrets, so a report gets only the marker instead of their text. Empty lines before it
+        // keep its line number, which is then also its offset.
         let padded_marker = format!("{}{MARKER}\n", "\n".repeat(line));
         let file = sources.add(path.to_string_lossy(), padded_marker);
         markers.push(Span::new(file, line, line + MARKER.len()));

@@ -8,7 +8,7 @@ use swarm_plan_core::stack::Stack;
 use crate::analysis::{DeployContext, PreparedDeploy};
 
 /// Returns the secret variables that the shell sets to an empty string, although they have a value in the real swarm.
-/// CI gives a job an empty string for a secret that it lacks, so the deploy would erase that value.
+/// CI can give a job an empty string for a secret that it lacks, and the deploy would erase that value.
 pub(super) fn find(prepared: &PreparedDeploy) -> BTreeSet<String> {
     let PreparedDeploy { stack, context, .. } = prepared;
     // The running values are collected during the search for secrets, which not every analysis makes.

@@ -14,7 +14,8 @@ use crate::rules::framework::{curly_quotes, invisible};
 /// caused by the first ones.
 const MAX_SYNTAX_ERRORS: usize = 10;
 
-/// Lists only the first YAML errors of each file, and counts the rest. Later errors usually follow from the first ones.
+/// Lists only the first findings of each YAML rule in each file, and counts the rest. Later errors usually follow from
+/// the first ones.
 ///
 /// A finding with `unlisted` set is not printed. It stands for that number of errors in a summary.
 pub(super) fn limit_syntax_errors(findings: &mut Vec<Finding<Stated>>, stack: &Stack) {
@@ -76,7 +77,7 @@ pub(super) fn explain_invisible(findings: &mut [Finding], sources: &Sources) {
         }
 
         let cause = invisible::explain(finding, sources);
-        // Curly quotes are legal in a value, so they are only blamed for an error that has no other explanation.
+        // Curly quotes are legal in a value, so they are only blamed for an error that no invisible character explains.
         if cause.is_none() && finding.severity == Severity::Error {
             let is_of_syntax = finding.rule == rules::id::YAML_SYNTAX;
             curly_quotes::explain(finding, is_of_syntax, sources);

@@ -31,8 +31,8 @@ impl Outliner<'_> {
     /// Checks that the token `piece` may stand at the cursor, and records its effect on the layout. For example, a
     /// colon makes the tokens before it a key, and a dash may open a block.
     ///
-    /// A *phrase* is a run of tokens that could together be a key, such as `&a name`. `end_phrase` is called for a
-    /// token that can't continue one, and fails if a key still lacks its colon.
+    /// A *phrase* is a run of tokens that could together be a key, such as `&a name`. Outside brackets, a token that
+    /// ends one is an error if a key still lacks its colon, which `end_phrase` checks.
     #[inline]
     pub(super) fn place(&mut self, piece: &mut YamlPiece) -> ParseResult<()> {
         // Each arm yields `is_fresh`: whether a key or a list item may start right after this token, as in `- a: b`.
@@ -157,8 +157,8 @@ impl Outliner<'_> {
         InputPosition::default()
     }
 
-    /// Finds the token at which the key before `colon` starts, and marks it as a key, and as the start of a mapping if
-    /// it is indented further. YAML shows that something is a key only at its colon.
+    /// Finds the token at which the key before `colon` starts, and usually marks it as a key, and as the start of a
+    /// mapping if it is indented further. YAML shows that something is a key only at its colon.
     ///
     /// Returns `false` if the colon has no key, and fails if an earlier token then still lacks its colon.
     #[inline]

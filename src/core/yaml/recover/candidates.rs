@@ -39,9 +39,9 @@ pub(super) struct Candidates {
 /// Lists the edits that might get the parser past `failure`, least destructive first. `best_repair` tries
 /// them.
 ///
-/// `likely` repairs close a quote or bracket, `slips` correct a dash, colon or space, `gentle` ones change a few lines,
-/// and `drastic` ones drop whole blocks. `beyond` and `next_line` are the offsets that parsing must pass for a `likely`
-/// repair to be accepted, and for a `gentle` one with a known cause to be preferred.
+/// `likely` repairs are for an unclosed quote or bracket, `slips` correct a dash, colon or space, `drastic` ones drop
+/// whole blocks, and the rest are `gentle`. `beyond` and `next_line` are the offsets that parsing must pass for a
+/// `likely` repair to be accepted, and for a `gentle` one with a known cause to be preferred.
 pub(super) fn candidates(text: &str, failure: &GoYamlError, end: &ParseEnd) -> Candidates {
     let at = (failure.at.at as usize).min(text.len());
     // The character itself is the mistake, so no other line is suspected.
@@ -170,7 +170,7 @@ fn tabs(text: &str, at: usize) -> Vec<RepairCandidate> {
 }
 
 /// Guesses how many spaces each tab in the indentation of `line` stands for, from the lines around it. A smaller width
-/// often parses too, but would turn a key such as `image` into a service.
+/// often parses too, but can turn a key such as `image` into a service.
 fn likely_tab_width(line: &RecoveryLine) -> Option<usize> {
     /// Limits the size of the repaired text.
     const MAX_WIDTH: usize = 16;
@@ -180,7 +180,7 @@ fn likely_tab_width(line: &RecoveryLine) -> Option<usize> {
     let is_item = |it: &RecoveryLine| it.text().trim_start().starts_with('-');
 
     let above = || line.above().take(MAX_PARENT_DISTANCE);
-    // The smallest indentation above is the file's width of one level.
+    // Assume that the smallest indentation above is the file's width of one level.
     let step = above().map(|it| it.indent()).filter(|it| *it > 0).min().unwrap_or(2);
     let previous = above().next()?;
     let first_child = line.below().next().filter(|it| opens_block(line) && tabs_in(it) == 0);
@@ -240,16 +240,16 @@ impl<'t> Suspects<'t> {
         found
     }
 
-    /// Returns repairs that get past a syntax error by blanking lines: each suspected line alone, and two runs of lines
-    /// around the one that fails.
+    /// Returns repairs that get past a syntax error by blanking lines: each suspected line alone, and up to two runs of
+    /// lines around the one that fails.
     fn dropped_lines(&self) -> Vec<RepairCandidate> {
         let line = self.line;
         let mut found: Vec<RepairCandidate> = self
             .all()
             .map(|it| RepairCandidate::blank_line(it, SyntaxErrorCause::Unknown))
             .collect();
-        // The line has no valid parent, as below `image: nginx` or as a key among list items. Drop it with the rest of
-        // its block.
+        // The line seems to have no valid parent, as below `image: nginx` or as a key among list items. Drop it with
+        // the rest of its block.
         if is_orphan(&line) {
             let siblings = std::iter::once(line).chain(line.below());
             found.push(blank_lines(siblings.take_while(|it| it.indent() >= line.indent())));

@@ -48,7 +48,7 @@ impl<'s> SlipSearch<'s> {
     /// Returns the one of `slips` that best explains the syntax error `failure`. A *slip* is a missing or wrong dash,
     /// colon or space. Each repair is judged by how far the text then parses, and how well it fits the schema.
     ///
-    /// Returns `None` if none works, if one of the `others` that reindents or quotes is as good, or if the budget for
+    /// Returns `None` if none works, if one of the `others` that reindents or quotes beats it, or if the budget for
     /// parsing (`effort`) doesn't suffice to compare them all.
     pub(super) fn repair_at_failure(
         &mut self,
@@ -63,7 +63,7 @@ impl<'s> SlipSearch<'s> {
         let rivals: Vec<_> = others.iter().filter(|it| is_rival(it.cause)).collect();
         let edits =
             slips.iter().flat_map(|it| &it.edits).chain(rivals.iter().flat_map(|it| &it.edits));
-        // Parse only the lines around the edits.
+        // If possible, parse only the lines around the edits.
         let window = LineWindow::around(text, failure, edits);
 
         let mut working = Vec::new();

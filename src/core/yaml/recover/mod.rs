@@ -146,8 +146,8 @@ impl<'s> SyntaxRecovery<'s> {
         }
     }
 
-    /// Records the syntax error `failure`, with the cause and the fix that its `repair` suggests. Also adds its lines
-    /// to `changed`, because the tree has only a guess for them.
+    /// Records the syntax error `failure`, with the cause and the fix that its `repair` suggests, if it lies beyond the
+    /// earlier ones. In any case, adds its lines to `changed`, because the tree has only a guess for them.
     ///
     /// The error was found in the patched text, so its offsets are mapped back to the user's file.
     fn record_failure(&mut self, failure: &GoYamlError, repair: Option<&RepairCandidate>) {
@@ -192,9 +192,9 @@ impl<'s> SyntaxRecovery<'s> {
 }
 
 impl SyntaxRecovery<'_> {
-    /// Returns the byte ranges of the lines of `text` for which the tree has only a guess: those that error recovery
-    /// changed or dropped, and everything after an error that remains in `end`. The ranges are sorted, and merged where
-    /// they overlap.
+    /// Returns the byte ranges of the lines of `text` for which the tree has only a guess: those with an error, those
+    /// in which a repair changed more than whitespace, and everything after an error that remains in `end`. The ranges
+    /// are sorted, and merged where they overlap.
     pub(super) fn guessed(&self, text: &str, end: &ParseEnd) -> Vec<Range<usize>> {
         let unread = end.failure.iter().map(|it| self.patch.original(it.place())..text.len());
         let lines = |it: Range<usize>| {
@@ -271,10 +271,10 @@ fn original_fault(
     RecoveredError { failure, cause, edits: Vec::new() }
 }
 
-/// Looks for a *slip*, such as a missing colon or dash, that is valid YAML but gives a string where `schema` expects a
-/// mapping or a list. An example is `replicas 2` alone below `deploy:`.
+/// Looks for a *slip*, such as a missing colon or dash, that is valid YAML but gives a value that doesn't fit `schema`.
+/// For example, `replicas 2` alone below `deploy:` is a string instead of a mapping.
 ///
-/// `value` is the byte range of that string in `text`. Returns the slip with the edits that correct it.
+/// `value` is the byte range of that value in `text`. Returns the slip with the edits that correct it.
 pub(super) fn slip_in_value(
     text: &str,
     value: Range<usize>,
@@ -282,8 +282,8 @@ pub(super) fn slip_in_value(
 ) -> Option<(Slip, InputEdits)> {
     let before = text.get(..value.start)?.trim_end_matches(' ');
     let starts_line = before.is_empty() || before.ends_with(['\n', '\r']);
-    // A value on the line of its key was not meant as a nested entry. The size is limited because each possible repair
-    // parses the value again.
+    // Assume that a value on the line of its key was not meant as a nested entry. The size is limited because each
+    // possible repair parses the value again.
     if !starts_line || value.len() > MAX_SEARCHED_VALUE {
         return None;
     }
@@ -312,7 +312,7 @@ struct Attempt {
 /// confirms, a small edit with a known cause, any small edit (`gentle`), and dropping whole blocks (`drastic`). A known
 /// cause is preferred because it gives the user a precise message.
 ///
-/// `effort` is the number of bytes that attempts may still parse.
+/// `effort` is the number of bytes that attempts may still parse. `slip_search` has a budget of its own.
 fn best_repair(
     text: &str,
     failure: &GoYamlError,
@@ -363,7 +363,8 @@ fn best_repair(
 }
 
 /// Returns the repair for a syntax error that comes from lines of a `|` or `>` block that are indented too little.
-/// Returns `None` if there are no such lines, or if indenting them doesn't get the parser past them and the `failure`.
+/// Returns `None` if there are no such lines, if the first is plainly a key, or if indenting them isn't shown to get
+/// the parser past them and the `failure`.
 ///
 /// `effort` is the number of bytes that may still be parsed to try repairs.
 fn return_to_block(

@@ -129,8 +129,8 @@ impl Unclosed {
             Some(inside) => (start + inside.trim_end().len(), quote.to_string()),
             None => (start + value.len(), format!("{quote}{}", self.brackets)),
         };
-        // The `#` of `"Issue #5` can start a comment or be part of the value. Drop it with the rest of the line: a
-        // repair that removes text lets parsing continue, but is never offered as a fix.
+        // The `#` of `"Issue #5` can start a comment or be part of the value. Drop it with the rest of the line. That
+        // lets parsing continue, but isn't offered as a fix, because it loses text.
         if comment.is_some_and(|at| rest[at + 1..].starts_with(char::is_alphanumeric)) {
             return Some(RepairEdit::replace(end, self.end, &format!("{quote}{}", self.brackets)));
         }
@@ -268,7 +268,7 @@ pub(super) fn add_colon(line: &RecoveryLine) -> Option<RepairCandidate> {
         // The word ends the file. Without indentation, it can't be the value of a key above it.
         None if line.indent() == 0 => RepairEdit::blank(start, end),
         Some(below) if below.indent() > line.indent() => RepairEdit::insert(end, ":"),
-        // A sibling key follows, so the word stands among keys.
+        // Assume that an aligned line with a colon is a key, so that the word stands among keys.
         Some(below) if below.indent() == line.indent() && below.text().contains(':') => {
             RepairEdit::blank(start, end)
         }

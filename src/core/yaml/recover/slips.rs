@@ -173,7 +173,7 @@ impl<'t> TypedLine<'t> {
     }
 
     /// Returns the edits that correct this `kind` of typing mistake, or `None` if the line can't have it. `after_key`
-    /// gives the rest of the line after its first word.
+    /// gives the rest of the line after its possible key.
     fn edits(&self, kind: SlipKind) -> Option<Vec<RepairEdit>> {
         let insert = |at: usize, with: &str| vec![RepairEdit::insert(at, with)];
         let key_end = |rest: &str| self.end() - rest.len();
@@ -207,7 +207,7 @@ impl<'t> TypedLine<'t> {
     }
 
     /// Returns the edits that turn `MODE=live` into `MODE: live`, with quotes if the value needs them. Returns `None`
-    /// if the line doesn't have that form.
+    /// if the line doesn't have that form, or if the value needs quotes and contains a `'`.
     fn replace_equals(&self) -> Option<Vec<RepairEdit>> {
         // `- MODE=live` is a valid list item.
         let rest = self.after_key().filter(|_| !self.line.is_item())?;

@@ -36,7 +36,7 @@ impl<'t> LineWindow<'t> {
     /// file for each one. It has the indented blocks that contain the failure and all `edits`, below the keys that
     /// enclose them.
     ///
-    /// Falls back to the whole input if that part alone doesn't fail in the same way.
+    /// Falls back to the whole input if that part is too large, or if it alone doesn't fail in the same way.
     pub(super) fn around<'e>(
         text: &'t str,
         failure: &GoYamlError,
@@ -51,7 +51,7 @@ impl<'t> LineWindow<'t> {
                     && window.original(other.at.at as usize) == failure.at.at as usize
             })
         };
-        // Start at the name of the service, or at a deeper line if that makes the part too large.
+        // Start no deeper than the usual name of a service, unless that makes the part too large.
         blocks(text, &edited, SERVICE_INDENT)
             .or_else(|| blocks(text, &edited, usize::MAX))
             .map(|lines| Self::with_heading(text, lines))
@@ -94,7 +94,8 @@ impl<'t> LineWindow<'t> {
 }
 
 /// Returns the byte range of the lines around the `edited` bytes that must be parsed to test a repair, or `None` if it
-/// exceeds `MAX_PART`. It starts and ends between YAML entries, and its first line is indented by at most `max_indent`.
+/// exceeds `MAX_PART` or nothing from the edits on has content. The indentation decides its ends: it starts at a line
+/// that is indented by at most `max_indent`, or at the top of the file.
 fn blocks(text: &str, edited: &Range<usize>, max_indent: usize) -> Option<Range<usize>> {
     let top = RecoveryLine::at(text, edited.start);
     let bottom = RecoveryLine::at(text, edited.end);

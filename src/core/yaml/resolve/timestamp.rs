@@ -118,7 +118,7 @@ impl Parts {
         Some(())
     }
 
-    /// Formats the time in the two ways in which Docker shows it: as Go's `time.Time.String` does, and as RFC 3339.
+    /// Formats the time in two ways in which Docker shows it: as Go's `time.Time.String` does, and as RFC 3339.
     fn print(&self) -> Timestamp {
         let date = format!("{:04}-{:02}-{:02}", self.year, self.month, self.day);
         let mut clock = format!("{:02}:{:02}:{:02}", self.hour, self.minute, self.second);

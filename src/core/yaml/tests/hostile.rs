@@ -26,8 +26,8 @@ fn deep_nesting_does_not_overflow_the_stack() {
             let error = docker(&opener.repeat(100_000));
             assert_eq!(error.as_deref(), Some("yaml: exceeded max depth of 10000"), "{opener}");
         }
-        // Docker accepts these. This parser truncates the tree and reports its own limit, for which Docker's message is
-        // empty.
+        // Docker's parser accepts these. This parser truncates the tree and reports its own limit, for which Docker's
+        // message is empty.
         assert_eq!(docker(&brackets(9_999)).as_deref(), Some(""));
         let pairs = format!("{}{}", "[a: ".repeat(9_999), "]".repeat(9_999));
         assert_eq!(docker(&pairs).as_deref(), Some(""));
