@@ -46,8 +46,8 @@ fn is_script(word: &Text) -> bool {
 pub(crate) fn programs(service: &Service) -> Vec<ExecutedFile<'_>> {
     let command = service.command.iter().flatten().next();
     if service.entrypoint.is_none() {
-        // The command is an argument of the image's own entrypoint, which we can't see. That of an official image,
-        // which has no `/` in its name, certainly executes a script that it gets. Others probably do.
+        // The command is an argument of the image's entrypoint, if it has one. Assume that an official image, which has
+        // no `/` in its name, always executes a script that it gets. Others probably do.
         let is_official = resolved_image_text(service).is_some_and(|it| {
             !image_repository_name(&it.value).trim_start_matches("library/").contains('/')
         });
@@ -60,8 +60,8 @@ pub(crate) fn programs(service: &Service) -> Vec<ExecutedFile<'_>> {
     }
 
     let first = executed(service);
-    // An entrypoint with an ending, such as `start.sh`, is a script that usually ends with `exec "$@"`, and so probably
-    // executes the command too. One without an ending may be a binary.
+    // A script such as `start.sh` usually ends with `exec "$@"`, and so probably executes the command too. An
+    // entrypoint without an ending may be a binary.
     let has_start_script = first.is_some_and(|it| is_script(it) && it.contains('.'));
     let passed = command.filter(|it| has_start_script && is_script(it));
     let first = first.map(|word| ExecutedFile { word, is_certain: true });
@@ -187,6 +187,6 @@ fn is_unread_script(command: &ProgramInvocation, service: &Service) -> bool {
         return is_script || ending.is_none();
     }
 
-    // An `entrypoint.sh` that isn't mounted is the image's own, and only passes its arguments on.
+    // Assume that an `entrypoint.sh` that isn't mounted is the image's own, and only passes its arguments on.
     is_script && !matches!(name, "docker-entrypoint.sh" | "entrypoint.sh")
 }

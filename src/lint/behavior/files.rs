@@ -28,7 +28,7 @@ pub(crate) fn as_typed(absolute: &str, stack: &Stack, sources: &Sources) -> Stri
 /// Returns whether a secret, a config or a mount might provide a file at `path`.
 pub fn may_exist(service: &Service, path: &str) -> bool {
     let references = || service.secrets.iter().chain(&service.configs);
-    // With an unset variable in its name or target, a secret or a config can be at any path.
+    // Assume that a secret or a config with an unset variable in its name or target can be at any path.
     let has_unknown_path = references()
         .any(|it| it.place.is_unset() || has_unknown(it.source.iter().chain(&it.target)));
     let is_in = |directory: &str| {

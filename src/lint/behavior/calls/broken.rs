@@ -45,8 +45,8 @@ impl LostName<'_> {
         stack: &Stack,
         running: &DeployedState,
     ) -> bool {
-        // After the deploy, the host is a service on another network, or no known service. `Unseen` means that
-        // only a stack or a node that we don't see could have the name.
+        // After the deploy, the host must be a service on another network, or no known service. `Unseen` means that
+        // something we don't see, such as another stack, may still have the name.
         let is_unanswered = match &call.resolution {
             HostResolution::Service(target) => target.shares_network == Some(false),
             other => matches!(other, HostResolution::Missing | HostResolution::Unseen),

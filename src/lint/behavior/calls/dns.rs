@@ -156,8 +156,8 @@ impl<'a> DnsMember<'a> {
     }
 
     /// Returns the keys under which other stacks can find this service in an index: its full name, such as `shop_db`,
-    /// and its key, host name and aliases. Each of the latter is listed for each of its networks, and once without a
-    /// network.
+    /// and its key, host name and aliases. Each of the latter is listed for the networks on which it applies, and once
+    /// without a network.
     pub(super) fn dns_names(self) -> Vec<DnsName> {
         let mut keys = vec![DnsName::Full(self.id().full_name().to_ascii_lowercase())];
         let mut add = |name: &str, networks: &[JoinedNetwork]| {
@@ -464,8 +464,8 @@ impl<'a> Dns<'a> {
         }
     }
 
-    /// Returns the services of all stacks that have the name in a DNS `query`. Those that answer the `caller` come
-    /// first, in the order in which Docker asks its `networks`.
+    /// Returns the services that have the name in a DNS `query`: those of the checked stack, and those that `neighbors`
+    /// finds. Those that answer the `caller` come first, in the order in which Docker asks its `networks`.
     fn candidates(
         &self,
         caller: DnsMember<'a>,
@@ -644,8 +644,8 @@ fn answering(candidates: &[Candidate]) -> Option<CallTarget> {
     })
 }
 
-/// Returns whether Docker's DNS server answers a `query` with the virtual address of `service`, or with the addresses
-/// of its tasks. `name` is the kind of name that the query matches.
+/// Returns whether Docker's DNS server answers a `query` with the virtual address of `service` or with the addresses of
+/// its tasks, if that is known. `name` is the kind of name that the query matches.
 fn answer(
     caller: DnsMember,
     service: &Named<Service>,

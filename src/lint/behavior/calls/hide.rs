@@ -64,8 +64,7 @@ impl<'a> HiddenPlaces<'a> {
     /// Removes the port and the scheme of a call if they may come from a value that reports must hide, such as a secret
     /// variable or a file outside the repository.
     ///
-    /// If the host may be hidden too, `reduce` removes both and marks the call as a guess. Reports show a guess only if
-    /// its host is the name of a service.
+    /// If the host may be hidden too, `reduce` removes both and marks the call as a guess.
     pub(super) fn apply(&self, call: &mut ServiceCall) {
         let span = call.place.span;
         match &call.file {
@@ -74,7 +73,7 @@ impl<'a> HiddenPlaces<'a> {
             // Nothing is hidden in an ordinary value, or in the health check of an image, whose `span` is only where
             // the image is named.
             None if call.source == CallSource::ImageHealthCheck || !self.contains(span) => {}
-            // The whole file is hidden, or the host isn't written in it, and so may come from the hidden variable.
+            // The whole file is hidden, or the host wasn't found in it, and so may come from the hidden variable.
             None if self.files.contains(&span.source) || call.span.is_none() => reduce(call),
             // The host is written out, as in `postgres://shop:${PASSWORD}@db`. Keep only the parts that are too.
             None => {

@@ -50,8 +50,8 @@ pub(super) fn span(
     Some(place.span.part(start, start + host_text.len()))
 }
 
-/// Whether the file writes out the scheme, the host and the port of a call, so that no variable can change them. That
-/// is true of `postgres://shop:${PASSWORD}@db:5432`, but not of `${HOST:-db}`, whose default the deploy can replace.
+/// Whether no variable of the stack file can change the scheme, the host or the port of a call. That is true of
+/// `postgres://shop:${PASSWORD}@db:5432`, but not of `${HOST:-db}`, whose default the deploy can replace.
 pub(super) fn is_literal(call: &ServiceCall, stack: &Stack, sources: &Sources) -> bool {
     if !call.place.is_interpolated() {
         return true;

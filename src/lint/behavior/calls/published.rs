@@ -61,8 +61,8 @@ struct CalledPort {
 }
 
 impl NeighborKey for CalledPort {
-    /// Returns the ports that a service of another stack calls, or that the Docker daemon calls for its logs or its
-    /// image. They are the keys for finding the users of a published port.
+    /// Returns the ports of the addresses in the settings of another stack's service, and those that the Docker daemon
+    /// calls for its logs or its image. They are the keys for finding the users of a published port.
     fn of_service(stack: &NeighborStack, service: &NeighborService) -> Vec<Self> {
         let key = |host: &str, port: Option<u16>| {
             Some(Self {
@@ -193,7 +193,7 @@ impl PublishedPort<'_> {
         // Any server can have the usual port of its program, but hardly the number that this stack has chosen.
         let is_custom_port = self.published != self.target && ![80, 443].contains(&self.published);
         match address {
-            // If the addresses of the nodes are known, this is none of them.
+            // The address is none of the known ones. If any node has a known address, assume that all do.
             Some(_) if knows_addresses => false,
             // A private address is probably a node. A public one needs the custom port as evidence.
             Some(address) => address.is_private() || is_custom_port,

@@ -108,8 +108,8 @@ impl<'a> CommandScanner<'a> {
     /// Reads the next word of a shell command, and notes whether the command is a network client such as `curl`, or
     /// only handles text, as `echo` does.
     ///
-    /// Returns an option and its value, such as `--host` and `db`. The option is empty for an operand, and the value is
-    /// empty if it cannot be an address.
+    /// Returns an option and its value, such as `--host` and `db`. A word after a switch is taken for its value too.
+    /// The option is empty for any other operand, and the value is empty if it is to be skipped.
     fn word(&mut self, word: &'a str) -> (&'a str, &'a str) {
         let previous = std::mem::replace(&mut self.previous, word);
         let program = word.rsplit('/').next().unwrap_or(word);
@@ -143,7 +143,7 @@ impl<'a> CommandScanner<'a> {
     /// operand.
     fn addresses(&self, option: &str, value: &str) -> Vec<AddressRanges> {
         const DEVICE: &str = "/dev/tcp/";
-        // Bash opens a connection for `/dev/tcp/db/5432`, whatever the command is.
+        // Bash opens a connection for a redirection to `/dev/tcp/db/5432`, whatever the command is.
         if let Some((host, port)) = value.strip_prefix(DEVICE).and_then(|it| it.split_once('/')) {
             let mut found = addresses(host, ExpectedValue::Host);
             for it in &mut found {

@@ -132,7 +132,7 @@ impl Reader<'_> {
         let service = self.caller.service;
         let ports = ports_by_prefix(service);
 
-        // Skip a variable that takes its value from the shell, because that differs between the machines that deploy.
+        // Skip a variable without a value of its own. The shell's value can differ between the machines that deploy.
         for variable in service.environment.iter().filter(|it| !it.from_shell) {
             let Some(text) = &variable.value else { continue };
             let source = variable.env_file.map_or(CallSource::Variable, |_| CallSource::EnvFile);
@@ -218,7 +218,7 @@ impl Reader<'_> {
         }
 
         let role = match source {
-            // A health check only ever connects, whatever its option is called.
+            // Assume that a health check only connects, whatever its option is called.
             CallSource::HealthCheck | CallSource::ImageHealthCheck => AddressRole::Connect,
             // `uvicorn --host web` listens there, although `--host` usually names a server to call.
             CallSource::Command | CallSource::Script

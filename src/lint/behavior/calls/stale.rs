@@ -44,7 +44,7 @@ impl StaleCall {
 /// of `web` call port 80 of new tasks of `api`. `earlier` is the old version of the stack, if it comes from files and
 /// not from a swarm.
 pub fn of_deploy(diff: &Diff, stack: &Stack, earlier: Option<&Stack>) -> Vec<StaleCall> {
-    // Only a service that restarts with new settings has old and new tasks that differ.
+    // Only look at the services that restart with new settings, so that their old and new tasks differ.
     let mut restarts = ServiceUpdate::all(diff, stack);
     restarts.retain(|it| it.change.outcome == Outcome::Restart && it.is_edited());
     if restarts.is_empty() {
@@ -118,8 +118,8 @@ fn dropped_calls(
     dropped
 }
 
-/// Whether a server is known to listen on the port of a call before its update, but not after it. `earlier` is the old
-/// version of the stack, if its files are known.
+/// Whether a server is known to listen on the port of a call before its update, and no longer known to after it.
+/// `earlier` is the old version of the stack, if its files are known.
 fn loses_port(
     server: ServiceUpdate,
     call: &ServiceCall,

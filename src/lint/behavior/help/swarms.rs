@@ -50,7 +50,7 @@ impl Help {
             if twins.is_empty() || end.contains(ELSEWHERE) {
                 continue;
             }
-            // If the option has lines to copy, the commands join those. Otherwise, they go into its sentence.
+            // If the option has lines to copy, the commands join those. Otherwise, they go into that last text.
             if option.snippets.is_empty() {
                 let quoted: Vec<_> = twins.iter().map(|it| format!("`{it}`")).collect();
                 *end = with_clause(

@@ -149,7 +149,7 @@ impl Listeners {
         let mut settings = ProgramSetting::all(service);
         self.is_incomplete |= settings.len() > MAX_SETTINGS;
         settings.truncate(MAX_SETTINGS);
-        // The name of the service or its image says nothing about a port: in `redis`, `REDIS_PORT` is just `PORT`.
+        // The name of the service or its image says nothing about a port: in `shop`, `SHOP_PORT` is just `PORT`.
         let mut own_words = name_words(&service.name);
         own_words.extend(name_words(image_basename(service).unwrap_or_default()));
 

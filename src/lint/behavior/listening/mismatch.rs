@@ -43,8 +43,8 @@ impl PortChange {
         self.mismatches(&self.before.uses, &self.after.uses)
     }
 
-    /// Returns the uses of a service's ports that reached a listener `before` a change, and reach none `after` it. A
-    /// *use* is anything that connects, such as a published port or a health check.
+    /// Returns the uses of a service's ports that reached a listener `before` a change, and are known to miss it
+    /// `after` the change. A *use* is anything that connects, such as a published port or a health check.
     ///
     /// For example, `PORT` changes from 3000 to 4000, but `ports` still has `80:3000`.
     pub(crate) fn mismatches(&self, before: &[PortUse], after: &[PortUse]) -> Vec<PortMismatch> {
@@ -61,7 +61,7 @@ impl PortChange {
             // We must also know where the program listens after it: on the old port, or on one that replaces it.
             let listener = self.after.listeners.on(old_port).or_else(|| self.successor(matched))?;
 
-            // If no setting names a port, the listener is a *stand-in*, which is only inferred from a use such as a
+            // If no main port is known, a listener can be a *stand-in*, which is only inferred from a use such as a
             // health check. It can't confirm a use of its own kind, which `can_judge` checks. But a health check does
             // show where the program listened until the change added a setting such as `PORT`.
             let gets_first_setting = matched.source
@@ -81,12 +81,13 @@ impl PortChange {
     /// Returns the listener that replaces the `lost` one, whose port a change has closed, as `PORT=4000` replaces
     /// `PORT=3000`.
     ///
-    /// A setting that is only removed has no successor, because the program's default may be the same port.
+    /// If a setting is only removed and the program's default is unknown, there is none: that may be the same port.
     fn successor(&self, lost: &Listener) -> Option<&Listener> {
         let listeners = || self.after.listeners.known.iter();
         let added = || listeners().filter(|it| self.before.listeners.on(it.port).is_none());
 
-        // A file such as `nginx.conf` lists all ports, so the successor must be in one too, preferably with a new port.
+        // Assume that a file such as `nginx.conf` lists all ports. So the successor must be in one too, preferably with
+        // a new port.
         let is_in_file = |it: &&Listener| matches!(it.source, ListenerSource::Config { .. });
         if is_in_file(&lost) {
             return added().chain(listeners()).find(is_in_file);
@@ -103,7 +104,7 @@ impl PortChange {
         added().find(|listener| {
             // A stand-in is only inferred from a use, such as a published port.
             let is_inferred = matches!(listener.source, ListenerSource::StandIn(_));
-            // A port that was already in use was open, although no file that we have read said so.
+            // Assume that a port that was already in use was open, although no file that we have read said so.
             let was_open = self.before.uses.iter().any(|it| it.port == listener.port);
             lost.is_main && listener.is_main && !is_inferred && !was_open
         })

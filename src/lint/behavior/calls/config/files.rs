@@ -51,7 +51,7 @@ fn find_config_files(
 ) -> Vec<MountedConfig> {
     let mounts = ContainerMounts::of(service, stack);
     let mut found = Vec::<MountedConfig>::new();
-    // A mount has a `source` only if we can read its content, unlike a named volume or a secret.
+    // Only a config or a bind mount can have a `source`, which is the path to read.
     if mounts.all.iter().all(|it| it.source.is_none()) {
         return found;
     }
@@ -103,8 +103,8 @@ pub fn mounted<'s>(service: &Service, stack: &'s Stack) -> Vec<(MountedConfig, &
     files.filter_map(|it| contents.get(&it.path).map(|content| (it, content.as_str()))).collect()
 }
 
-/// Reads the files such as `nginx.conf` that the services of a stack mount from the repository. `targets` are further
-/// paths in containers to look at, such as the files that Traefik's options name.
+/// Reads the files such as `nginx.conf` that the services of a stack get as configs, or mount from the repository.
+/// `targets` are further paths in containers to look at, such as the files that Traefik's options name.
 ///
 /// A file that the repository lacks is left out, and one that several services use is read once.
 pub fn texts(stack: &Stack, targets: Vec<String>, disk: &dyn Files) -> ConfigTexts {

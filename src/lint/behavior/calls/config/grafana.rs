@@ -14,7 +14,7 @@ pub(super) fn data_source_directory(service: &Service) -> String {
     format!("{}/datasources", moved.unwrap_or("/etc/grafana/provisioning"))
 }
 
-/// Returns the URLs of the data sources in one of Grafana's provisioning files.
+/// Returns the URLs of the data sources to which Grafana itself connects, from one of its provisioning files.
 pub(super) fn read(content: &str) -> ConfigReading<'_> {
     let yaml::Document { root, errors, .. } = yaml::parse(SourceId::default(), content);
     let mut reading = ConfigReading::default();

@@ -101,7 +101,7 @@ impl<'a> ConfigReading<'a> {
     }
 }
 
-/// Returns each configuration file of a service, with its text and the addresses that it names.
+/// Returns the configuration files of a service that were read, each with its text and the addresses that it names.
 fn readings<'s>(
     service: &Service,
     stack: &'s Stack,

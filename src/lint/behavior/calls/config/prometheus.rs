@@ -33,8 +33,8 @@ pub(super) fn read(content: &str) -> ConfigReading<'_> {
 
 /// Adds the addresses to which Prometheus connects for one job of its `scrape_configs`.
 fn add_job<'a>(reading: &mut ConfigReading<'a>, content: &'a str, job: &Node) {
-    // If a relabeling rule sets `__address__`, Prometheus connects there instead of to the targets, usually to ask an
-    // exporter about them.
+    // If a relabeling rule sets `__address__`, assume that Prometheus connects there instead of to the targets, as it
+    // does to ask an exporter about them.
     let sets_address = |rule: &&Node| text(rule, "target_label") == Some("__address__");
     if let Some(rule) = items(job, "relabel_configs").iter().find(sets_address) {
         // A replacement such as `$1:9100` is built from each target, and so is no fixed address.
@@ -46,8 +46,8 @@ fn add_job<'a>(reading: &mut ConfigReading<'a>, content: &'a str, job: &Node) {
         return;
     }
 
-    // A scrape must reach each task of a service. With `/federate`, the target is another Prometheus, whose replicas
-    // have the same series, so any task will do.
+    // A scrape must reach each task of a service. With `/federate`, the target is another Prometheus. Assume that its
+    // replicas have the same series, so that any task will do.
     let is_federation = text(job, "metrics_path") == Some("/federate");
     let balancing = if is_federation { Balancing::Any } else { Balancing::Scrape };
     for (key, target) in targets(job) {
@@ -70,7 +70,7 @@ fn add_address<'a>(
     {
         reading.add(setting, address);
     }
-    // This is one upstream, or none if `add` has left the address out because its host has a variable.
+    // This is at most one upstream. For example, `add` leaves out an address whose host has a variable.
     for added in &mut reading.upstreams[start..] {
         added.balancing = balancing;
     }

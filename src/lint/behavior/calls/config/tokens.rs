@@ -124,7 +124,7 @@ fn unquoted_length(bytes: &[u8], syntax: ConfigSyntax) -> usize {
             (ConfigSyntax::Nginx, b'{') if at > 0 && bytes[at - 1] == b'$' => {}
             (ConfigSyntax::Nginx, b';' | b'{') | (ConfigSyntax::HaProxy, b'#') => break,
             (ConfigSyntax::Nginx | ConfigSyntax::HaProxy, b'\\') => {
-                // Skip an escaped character, such as `\;`, so that it doesn't end the word.
+                // Skip escaped punctuation, such as `\;`, so that it doesn't end the word.
                 at += usize::from(bytes.get(at + 1).is_some_and(u8::is_ascii_punctuation));
             }
             _ => {}

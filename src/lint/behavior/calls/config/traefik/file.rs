@@ -64,7 +64,7 @@ pub(crate) fn parse(content: &str, source: TraefikFileSource) -> ParsedTraefikFi
     let line_break = if content.contains('\n') { b'\n' } else { b'\r' };
     let breaks = memchr::memchr_iter(line_break, content.as_bytes()).collect();
     let reader = Reader { content, source, path: source.path.into(), breaks };
-    // The `{{ … }}` of a template are not valid syntax, so they are overwritten first.
+    // The `{{ … }}` of a template can break the syntax, so they are overwritten first.
     let text = if source.is_template { without_actions(content) } else { content.into() };
     if source.is_toml {
         return reader.parse_toml(&text);
@@ -72,7 +72,7 @@ pub(crate) fn parse(content: &str, source: TraefikFileSource) -> ParsedTraefikFi
 
     let document = yaml::parse(SourceId::default(), &text);
     let error = document.errors.first();
-    // A mistake only counts in the sections that Traefik certainly reads.
+    // An empty item or a date only counts in the sections that Traefik certainly reads.
     let find = |is_wanted| {
         SECTIONS.iter().find_map(|it| first_in_yaml(document.root.get(it)?, is_wanted, 0))
     };
@@ -136,7 +136,8 @@ fn tables(text: &str) -> Vec<&str> {
 /// `[http.routers]` and with dotted keys such as `routers.web.rule` under `[http]`. Our parser refuses that, but
 /// Traefik's accepts it.
 ///
-/// So each part from one header to the next must parse alone, and no header or value may occur twice.
+/// So each part from one header to the next must parse alone. Outside lists of tables, no header or value may occur
+/// twice.
 fn only_reopens_tables(text: &str) -> bool {
     let mut headers = BTreeSet::new();
     let mut values = BTreeSet::new();
@@ -147,7 +148,7 @@ fn only_reopens_tables(text: &str) -> bool {
             continue;
         }
 
-        // Spaces and quotes don't make another header: `[ "http" ]` repeats `[http]`.
+        // Spaces and double quotes don't make another header: `[ "http" ]` repeats `[http]`.
         let header = part.trim_start().strip_prefix('[').and_then(|it| it.split(']').next());
         let is_repeated = header.is_some_and(|it| !headers.insert(it.replace([' ', '"'], "")));
         if is_repeated || !add_values(table.get_ref(), "", part, &mut values) {
@@ -176,8 +177,8 @@ pub(crate) fn is_action(line: &str) -> bool {
     line.trim().starts_with("{{") && line.trim().ends_with("}}")
 }
 
-/// Overwrites the actions of a Go template, such as `{{ env "HOST" }}`, so that the rest parses as YAML or TOML. The
-/// text keeps its length, so offsets stay valid for the original.
+/// Overwrites the one-line actions of a Go template, such as `{{ env "HOST" }}`, so that the rest can be parsed as YAML
+/// or TOML. The text keeps its length, so offsets stay valid for the original.
 fn without_actions(content: &str) -> Cow<'_, str> {
     if !content.contains("{{") {
         return content.into();
@@ -269,7 +270,7 @@ impl Reader<'_> {
     }
 
     /// Converts the TOML value at the byte `range` into the tree that all forms of Traefik's settings share, in which
-    /// scalars are text. Floats, dates and anything deeper than `MAX_DEPTH` count as unknown.
+    /// scalars are text. Floats, dates, non-decimal integers and anything deeper than `MAX_DEPTH` count as unknown.
     fn toml(&self, source: &DeValue, range: Range<usize>, depth: usize) -> TraefikNode {
         let mut node = TraefikNode::default();
         match source {
@@ -294,7 +295,7 @@ impl Reader<'_> {
 }
 
 /// Stores the `items` of a list in its `node`. Scalars, as in `entryPoints: [web, websecure]`, become its value. If an
-/// item is a section with keys, all become children named `[0]`, `[1]` and so on, as in Traefik's labels.
+/// item is a section, all become children named `[0]`, `[1]` and so on, as in Traefik's labels.
 fn set_items(node: &mut TraefikNode, items: Vec<TraefikNode>) {
     // A section has the value `None`, and an empty item has `Null`.
     if items.iter().all(|it| it.value != TraefikValue::None) {

@@ -10,8 +10,8 @@ use crate::behavior::calls::config::ConfigReading;
 use crate::behavior::calls::config::traefik::file::{ParsedTraefikFile, TraefikFileSource, parse};
 use crate::behavior::calls::config::traefik::tree::{TraefikNode, TraefikValue};
 
-/// Returns the addresses to which one of Traefik's files makes it connect: the Docker API, authentication servers, and
-/// the servers of its services. The file is YAML unless `is_toml` is set.
+/// Returns the addresses of the Docker API, of authentication servers and of the servers of services in one of
+/// Traefik's files. The file is YAML unless `is_toml` is set.
 pub(super) fn read(content: &str, is_toml: bool) -> ConfigReading<'_> {
     let mut reading = ConfigReading::default();
     let source = TraefikFileSource { is_toml, is_template: true, ..TraefikFileSource::default() };

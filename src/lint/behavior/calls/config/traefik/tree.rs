@@ -156,7 +156,7 @@ impl TraefikNode {
         let mut offset = 0;
         for word in path.splitn(MAX_DEPTH, '.') {
             let mut at = at.clone();
-            // In a label, each node points at its own word, so that a finding can underline just that.
+            // In a label, each node points at its own word, so that a fix for a typo can replace just that.
             if let TraefikOrigin::Label(start) = &mut at.origin {
                 *start += offset;
             }
