@@ -66,8 +66,8 @@ pub enum ImageSource {
     Unknown,
 }
 
-/// Looks up in Git which commit each running service was deployed from, if the deploy in `diff` changes that service or
-/// lacks it. Also returns the *reverts*: the earlier updates that the deploy undoes.
+/// Looks up in Git which commit each of the [`asked_services`] was deployed from. Also returns the *reverts*: the
+/// earlier updates that the deploy in `diff` undoes.
 pub(super) fn search(
     prepared: &PreparedDeploy,
     diff: &Diff,
@@ -88,8 +88,8 @@ pub(super) fn search(
         diff.changes().filter(|it| is_edited_service(it)).filter_map(|it| it.key.as_deref());
     let reverts = Reverts::new(edited, &histories, diff, &prepared.stack);
 
-    // A running value that no commit has, one of the `uncommitted_fields`, is taken for a manual change. That is wrong
-    // if a recent `docker stack deploy` has set it, from a commit that this clone lacks.
+    // A running value that the closest commit lacks, one of the `uncommitted_fields`, is taken for a manual change.
+    // That is wrong if a recent `docker stack deploy` has set it, as from a commit that this clone lacks.
     for (key, revert) in reverts.recent_releases() {
         let history = histories.get_mut(&diff.specs.services[key].name);
         if let Some(fields) = history.and_then(|it| it.uncommitted_fields.as_mut()) {
@@ -106,8 +106,8 @@ pub(super) fn added_beyond_head(histories: &ServiceHistories, diff: &Diff) -> Ve
     added.map(|(name, _)| name.clone()).collect()
 }
 
-/// Returns the running services whose commits have to be looked up in Git: those that the deploy in `diff` edits, and
-/// those that its files lack. The search is slow, so each entry says what is needed about it.
+/// Returns the running services whose commits have to be looked up in Git, among those that the deploy in `diff` edits
+/// or that its files lack. The search is slow, so each entry says what is needed about it.
 fn asked_services<'d>(
     prepared: &PreparedDeploy,
     diff: &'d Diff,
@@ -133,8 +133,8 @@ fn asked_services<'d>(
         })
     });
 
-    // A few rules, such as `manual-change-overwritten`, need the commit of every edited service. The others only ask
-    // whether the deploy is a revert.
+    // A few rules, such as `manual-change-overwritten`, need the commit of every edited service. If none of them runs,
+    // an edited service is only looked up if the deploy may revert it.
     let levels = prepared.context.request.levels;
     let needs_all_commits = matches!(scope.rules, RulesToRun::All | RulesToRun::Plan)
         && rules::ABOUT_RUNNING_COMMIT.iter().any(|it| !levels.disables(it));

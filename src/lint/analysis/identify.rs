@@ -184,7 +184,7 @@ fn image_hashes(stack: &Stack) -> BTreeMap<&str, u64> {
 /// Returns the hashes by which a finding about `subject` is recognized in another commit.
 ///
 /// `marked` describes the text that the finding points at. `mounted_file` and `mount` identify the config, secret or
-/// mount there, if any. `images` has a hash of each service's image.
+/// mount there, if any. `images` has hashes of the image repositories, by service.
 fn identity(
     subject: &FindingSubject,
     marked: MarkedText,

@@ -74,7 +74,7 @@ fn known_nodes(stack: &Stack, cluster: &Cluster) -> SwarmNodes {
     let eligible: Vec<_> = constrained
         .map(|it| (&it.name.value, rules::nodes_matching_constraints(it, cluster)))
         .collect();
-    // These services can run somewhere, but never on a manager.
+    // Some ready nodes match the constraints of these services, but none of those is a manager.
     let on_workers = eligible.iter().filter(|(_, nodes)| {
         !nodes.is_empty() && nodes.iter().all(|it| it.role.value != Role::Manager)
     });
@@ -107,14 +107,14 @@ pub fn keep_on_managers(stack: &Stack, specs: &mut Specs) {
     }
 }
 
-/// Makes up the smallest swarm that can run the stacks, for use when there is no inventory. Each stack comes with what
-/// its repository shows about the nodes, such as that there is a second one.
+/// Makes up a small swarm that suits the placement of the stacks, for use when there is no inventory. Each stack comes
+/// with what its repository shows about the nodes, such as that there is a second one.
 pub fn assume<'a>(stacks: impl Iterator<Item = (&'a Stack, NodeSigns)> + Clone) -> AssumedNodes {
     let mut nodes =
         AssumedNodes::new(stacks.clone().any(|(stack, signs)| has_second_node(stack, signs)));
 
     let mut services: Vec<_> = stacks.flat_map(|(stack, _)| &stack.services).collect();
-    // The services that need a manager, and those with the most constraints, have the fewest choices, so they go first.
+    // The services that need a manager, then those with the most constraints, go first: they tend to fit fewer nodes.
     services.sort_by_cached_key(|it| Reverse((rules::needs_manager(it), it.constraints().len())));
 
     for it in services {
@@ -163,8 +163,8 @@ pub(super) fn name_file<'a>(
         let file = path.strip_prefix(here).unwrap_or(path).display().to_string();
         let command = SuggestedCommand::update_inventory(swarm, &file);
         let rule = rules::definition(finding.rule);
-        // Secrets, labels and services come and go, so the file is easily out of date about them. For other findings,
-        // the note needs `-v`.
+        // Things such as secrets, networks, labels and services come and go, so the file is easily out of date about
+        // them. For other findings, a report for people has the note only with `-v`.
         let is_shown_by_default = rules::id::MISSING_EXTERNAL_OBJECTS.contains(&finding.rule)
             || rule.has(RuleTag::NamesInventoryItem)
             || (lists_services && competes_with_services(rule));

@@ -67,8 +67,8 @@ pub struct PlanRequest {
 impl JudgmentScope {
     /// Whether the command needs the findings of a rule. Skipping the other rules saves time.
     pub(super) fn includes(self, rule: &Rule) -> bool {
-        // The result of such a rule depends on what already runs: it is about room on the nodes, about a global service
-        // that loses its nodes, or about the difference between two states.
+        // The result of such a rule can depend on what already runs: on the room on the nodes, on the tasks of a global
+        // service that loses its nodes, or on the difference between two states.
         let is_of_change = || {
             rule.depends_on_capacity()
                 || rule.has(RuleTag::CanStopGlobalService)
@@ -78,8 +78,8 @@ impl JudgmentScope {
             RulesToRun::All => true,
             RulesToRun::Plan if rule.concerns_plan() => true,
             RulesToRun::Plan if rule.has(RuleTag::CanKeepTasksFromStarting) => true,
-            // The status of a deploy depends on the rules whose findings stop the command or its tasks, and on what
-            // already runs.
+            // For the status of an unchanged stack, take the rules whose findings stop the command or its tasks, and
+            // those that depend on what already runs.
             RulesToRun::Verdict | RulesToRun::Plan => {
                 rule.impact.stops() != FailureScope::Nothing || is_of_change()
             }
@@ -428,8 +428,8 @@ impl<'a> Trial<'a, '_> {
     }
 }
 
-/// Decides the severity of each finding, and rewords errors to name their real causes: a merge conflict, wrong
-/// indentation or an invisible character.
+/// Decides the severity of each finding, and drops the hidden ones. Also limits the syntax errors, and makes errors
+/// name their real causes: a merge conflict, wrong indentation, an invisible character or curly quotes.
 fn explain_and_decide(
     mut findings: Vec<Finding<Stated>>,
     stack: &Stack,

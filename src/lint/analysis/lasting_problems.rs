@@ -41,7 +41,7 @@ pub(super) fn find<'s>(stack: &'s Stack, sources: &Sources) -> Vec<&'s StackProb
             .flatten();
         let written = sources.get(problem.span.source).text.get(problem.span.range());
         // Text such as `__ZONE__` may be replaced before the deploy. That is no excuse if the loader knows the
-        // placeholder, because it then reports the value only if no replacement makes it valid.
+        // placeholder, because the value is then only refused if it stays invalid with a word in that place.
         let may_be_replaced =
             !stack.is_unknown(problem.span) && written.is_none_or(resembles_placeholder);
         !may_be_replaced && !places.any(&mut is_conditional)

@@ -17,7 +17,7 @@ use crate::behavior::manual_change::{IMAGE_PATH, is_same_image};
 use crate::behavior::revert::Reverts;
 use crate::rules::framework::change::LostImageVariable;
 
-/// Returns the variables that gave a running service its image, and that this deploy lacks. With
+/// Returns the variables that gave a running service its image, or may have, and that this deploy lacks. With
 /// `image: app:${TAG:-latest}` and no `TAG`, the deploy would replace the running `app:1.4` with `app:latest`.
 pub(super) fn find(
     prepared: &PreparedDeploy,
@@ -60,7 +60,7 @@ pub(super) fn find(
             ImageSource::Variable => !reverts.is_stale(key),
             // The history cannot tell. A default that is not a later version suggests a lost variable.
             ImageSource::Unknown if !is_upgrade(running, new) => false,
-            // The default itself was edited, or probably was.
+            // The default has probably been raised, or a commit gives the running image without the variables.
             ImageSource::Unknown | ImageSource::Commit => continue,
         };
         lost.extend(uses.into_iter().map(|it| LostImageVariable {

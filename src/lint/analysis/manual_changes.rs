@@ -5,8 +5,8 @@ use swarm_plan_core::plan::diff::{Diff, FieldNote, Outcome};
 use crate::behavior::manual_change::REPLICAS_PATH;
 use crate::behavior::running_commit::ServiceHistories;
 
-/// Notes for each changed number of replicas whether the deploy undoes a manual `docker service scale`. That is so if
-/// the running number differs from the commit that the service was deployed from.
+/// Notes for each changed number of replicas whether the deploy undoes a manual `docker service scale`. That is assumed
+/// if the running number differs from that of the commit that is most like the service.
 pub(super) fn note_scaling(diff: &mut Diff, histories: &ServiceHistories) {
     for change in diff.steps.iter_mut().flat_map(|it| &mut it.changes) {
         let history = histories.get(&change.name);

@@ -62,7 +62,7 @@ pub(super) fn join_port_ranges(findings: &mut Vec<Finding>) {
     }
 }
 
-/// Joins the findings about placeholders in env files into one, whose help says how to declare them.
+/// Joins the findings that assume an unfilled placeholder in an env file into one, whose help says how to declare them.
 ///
 /// A step of the deploy script, such as `sed` on a file that we cannot determine, might fill them all in. A note in
 /// each finding says so, and "if it does" in the help refers to that step.
@@ -118,8 +118,9 @@ pub(super) fn join_removals(findings: &mut Vec<Finding>) {
     }
 }
 
-/// Reports each Traefik route that a change takes down with the finding that causes it, instead of in a finding of its
-/// own. For example, the finding about a misspelled middleware then names the route that it disables.
+/// Reports a Traefik route that a change takes down with the finding that causes it, if there is one, and drops the
+/// findings that this makes redundant. For example, the finding about a misspelled middleware then names the route that
+/// it disables.
 ///
 /// `stack` is the name of the stack, and `is_cause` selects the findings that may count as a cause.
 pub fn join_routes(
@@ -128,7 +129,7 @@ pub fn join_routes(
     routes: &[RouteChange],
     is_cause: impl Fn(&Finding) -> bool,
 ) {
-    // A route that `is_explained` is already named by the finding about its cause.
+    // A route that `is_explained` has already been attributed to the finding about its cause.
     let mut losses: Vec<_> =
         routes.iter().filter(|it| it.is_loss() && !it.is_explained).cloned().collect();
     if losses.is_empty() {

@@ -118,7 +118,7 @@ pub fn load(sources: &mut Sources, request: &Request, interpolate: bool) -> Stac
             disk,
         );
     }
-    // The names of the stack and its objects are public, so the masking of the output must leave them readable.
+    // Docker lists the names of the stack and its objects to everyone, so the output normally need not mask them.
     crate::masking::mask::stream::add_names(request.stack_name, &stack, environment);
     stack
 }

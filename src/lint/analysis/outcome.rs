@@ -98,7 +98,7 @@ impl DeployAnalysis<'_> {
             let status_finding =
                 StatusFinding { finding, status: status_of_finding(finding, fate) };
 
-            // If the user asks about a change, an old risk in a service that it leaves alone does not count against it.
+            // If the user asks about a change, most old risks in a service that it leaves alone do not count.
             let is_unrelated =
                 asks_about_change && fate == Fate::Stays && status_finding.is_old_risk();
             if status_finding.status > DeployStatus::Works && !is_unrelated {
@@ -269,8 +269,8 @@ pub fn status_of_plan(plan: &Plan, basis: PlanBasis) -> DeployStatus {
     let worst_allowed = if basis.is_certain { DeployStatus::Fails } else { DeployStatus::Risk };
     let status = status_of_problems(plan).min(worst_allowed).max(basis.stacks);
 
-    // Even a plan without problems is a risk if an unknown value decides where or how many tasks run, if a node is
-    // down, or if a simulated failure moves a port in host mode to another node.
+    // Even a plan without problems is a risk if it is in doubt where or how many tasks run, if a node is down, or if
+    // `--down` or `--drain` moves a port in host mode to another node.
     let is_doubtful = basis.has_unknown
         || plan.cluster.down_nodes().next().is_some()
         || plan.first_moved_port().is_some();
@@ -360,8 +360,8 @@ impl DeployStatus {
 /// Returns the status that a finding gives a deploy. `fate` says whether the deploy leaves the tasks of the finding's
 /// service alone, may start some, or replaces them.
 ///
-/// A deploy answers for the problems that it adds or runs into. Such a problem is a `Risk`, or `Fails` if it is a
-/// certain error that breaks something.
+/// A deploy answers for the warnings and errors that it adds or runs into. Such a problem is a `Risk`, or `Fails` if it
+/// is a certain error that breaks something.
 fn status_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
     if leaves_effect_unknown(finding) {
         return DeployStatus::Unknown;
@@ -413,7 +413,7 @@ fn status_of_finding(finding: &Finding, fate: Fate) -> DeployStatus {
 
 /// Whether an info-level finding says that we could not check what the deploy does.
 fn leaves_effect_unknown(finding: &Finding) -> bool {
-    // A changed input was not understood.
+    // An input was not understood or is missing, such as a changed file or the Git history.
     if rules::is_unchecked_input(finding.rule, finding.severity) {
         return true;
     }
@@ -424,11 +424,11 @@ fn leaves_effect_unknown(finding: &Finding) -> bool {
 
 /// Whether the deploy sets off an old problem by restarting its service, as it loses the data in an anonymous volume.
 fn is_set_off_by_restart(finding: &Finding, fate: Fate) -> bool {
-    // With this origin, the rule itself has seen that the deploy restarts the service.
+    // With this origin, the rule itself has found that this deploy runs into the problem, as any other would.
     if finding.origin == FindingOrigin::Restart {
         return true;
     }
-    // Other rules don't look at the deploy, and only declare that each restart brings their problem.
+    // A rule can also declare that each restart brings its problem.
     fate == Fate::Restarts && rules::definition(finding.rule).in_change == ChangeRole::EachRestart
 }
 

@@ -31,7 +31,7 @@ pub fn finding_in_file(
     let identity = FindingIdentity::of(&subject, MarkedText::default());
     finding.subjects.push(subject);
     finding.origin = FindingOrigin::Change;
-    // An error here is a certain fault, such as one in the deploy script, so the deploy stops at it.
+    // Assume that an error here stops the deploy, as it does if a script deploys a file that the change has removed.
     if finding.severity == Severity::Error {
         finding.stage.stops = Some(FailureScope::Deploy);
     }

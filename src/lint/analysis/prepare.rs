@@ -180,8 +180,8 @@ pub fn prepare<'a>(sources: &mut Sources, context: DeployContext<'a>) -> Prepare
     }
 }
 
-/// Finds the secrets that are written in the stack files and in the env files that the deploy loads, and stores them in
-/// `stack.exposures`.
+/// Finds the secrets that are written in the stack files, in the files of configs and in env files, including those
+/// that the deploy itself loads. Stores them in `stack.exposures`.
 ///
 /// Returns the other facts that rules need about those files, such as which are outside Git, and which have the markers
 /// of a merge conflict.
@@ -211,8 +211,8 @@ fn find_secrets(stack: &mut Stack, sources: &mut Sources, context: &DeployContex
     }
 }
 
-/// Completes a `search` for secrets with the `PrivateText`, which decides what reports must mask: the values that come
-/// from outside Git, such as those of the shell.
+/// Completes a `search` for secrets with the `PrivateText`, which decides what reports must mask because it comes from
+/// outside Git, such as the values of ignored env files.
 ///
 /// If the deploy is compared with a real swarm, that also covers the running values, and the result gets the strings in
 /// which the swarm differs from the files.

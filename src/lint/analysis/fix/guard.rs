@@ -120,7 +120,7 @@ fn check_refusals(before: &Analysis, after: &Analysis, edited: &Edited) -> Resul
     }
 
     // Even files that Docker already refuses must not get a further invalid key or type. The repair of a syntax error
-    // is exempt, because it can reveal such faults.
+    // or a duplicate key is exempt, because it can reveal such faults.
     if !edited.is_repaired && adds_refusal(before, after) {
         return Err("Docker would have a new reason to reject the stack".to_owned());
     }
@@ -189,7 +189,7 @@ fn covers(change: &TreeChange, kind: TreeDifferenceKind) -> bool {
         TreeDifferenceKind::Added(mapping, key) => {
             change.span == mapping && change.adds.as_deref() == Some(key)
         }
-        // A fix can declare only a part of the value that differs, such as one item that it removes from a list.
+        // The declared span need not be the whole value that differs.
         TreeDifferenceKind::Changed(value) => {
             let part = change.span;
             let whole = value;

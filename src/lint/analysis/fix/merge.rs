@@ -37,8 +37,8 @@ pub(super) fn merged(insertions: &[&str]) -> String {
 }
 
 impl<'a> Outline<'a> {
-    /// Adds the YAML lines that one fix inserts to this tree of lines. A line that is already there under the same
-    /// parents, such as a second `configs:`, is not repeated.
+    /// Adds the YAML lines that one fix inserts to this tree of lines. A key or an item that is already there under the
+    /// same parents, such as a second `configs:`, is not repeated.
     fn add(&mut self, insertion: &'a str) {
         let mut parents: Vec<LineKey> = Vec::new();
         let mut follows_blank_line = false;

@@ -201,7 +201,7 @@ pub fn keep_verified_fixes(
     analyze: &mut dyn FnMut(&mut Sources) -> Analysis,
     review: &mut dyn FixReview,
 ) {
-    // This marks the fixes that would change a working deploy as unsafe.
+    // This marks the fixes that might change a working deploy as unsafe, and removes those that must not be tried.
     review.start_round(sources, analysis, analyze);
 
     // Each try analyzes the whole stack again, so large files get fewer tries: as many as it takes to analyze

@@ -39,8 +39,8 @@ impl DeployResult {
     ) -> Self {
         let translate =
             |span: Span| Some(Span::new(id_in_fixes(span.source)?, span.start(), span.end()));
-        // A spec omits the replicas if `mode` is unknown, and the health check if `disable` is. An edit of them must
-        // still count as a change.
+        // A spec omits the replicas if `mode` is unknown, and the command of the health check if `disable` is. An edit
+        // of them must still count as a change.
         let dependent_values = stack.services.iter().map(|service| {
             let replicas =
                 service.deploy.as_ref().and_then(|it| it.replicas.as_ref()).map(|it| it.value);

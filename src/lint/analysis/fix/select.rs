@@ -141,8 +141,8 @@ pub(super) fn select_among<'a>(
 
 /// Keeps each fix whose edits overlap none of those kept before it, so that all can be applied at once.
 ///
-/// Two insertions at one place count as overlapping, except in two cases: they add different keys to one mapping, or
-/// they are lines from the fixes of one rule, which [`sorted_edits`] merges.
+/// Two insertions at one place count as overlapping, except in two cases: each is its fix's only edit and adds another
+/// key to one mapping, or they are lines from fixes of one rule that [`sorted_edits`] merges.
 fn without_overlaps(candidates: impl Iterator<Item = FixCandidate>) -> Vec<FixCandidate> {
     let mut claimed = ClaimedRanges::default();
     // The mapping and its new keys for each place at which entries are inserted.
@@ -211,8 +211,8 @@ impl ClaimedRanges {
     }
 }
 
-/// Returns the edits of the `chosen` fixes in source order. Lines that several fixes insert at one place are merged
-/// into one edit, so that a key such as `configs:` is not added twice.
+/// Returns the edits of the `chosen` fixes in source order. Lines that they insert at one place become one edit if
+/// `can_merge` allows it, so that a key such as `configs:` is not added twice.
 fn sorted_edits(chosen: &[FixCandidate]) -> Vec<Edit> {
     let mut edits = Vec::new();
     let mut insertions: BTreeMap<Span, Vec<&str>> = BTreeMap::new();

@@ -44,7 +44,7 @@ impl StructureFaults {
     /// Finds the faults in a stack file that wrong indentation can cause, so that they can be compared before and after
     /// moving some lines.
     ///
-    /// `names` are the networks, volumes, secrets and configs that the original file uses without declaring them.
+    /// `names` are the networks, volumes, secrets and configs that the original stack uses without declaring them.
     pub(super) fn of(document: &Document, text: &str, names: &[UndeclaredName]) -> Self {
         let root = &document.root;
         let services = root.get("services").and_then(Node::as_map);
@@ -54,7 +54,7 @@ impl StructureFaults {
             .map(|it| it.span)
             .chain(document.duplicates.iter().map(|it| it.again))
             .chain(document.second_document)
-            // A key such as `deploy` that is indented too little becomes a service without an image.
+            // A key such as `deploy` that is indented like its service becomes a service without an image.
             .chain(services.filter(|it| it.node.get("image").is_none()).map(|it| it.key.span));
         Self {
             lines: spans.map(|it| line_at(text, it.start())).collect(),

@@ -56,8 +56,8 @@ pub(super) fn locate(
 /// Follows a `path` such as `["deploy", "replicas"]` from the `node` of a service in one stack file, as far as that
 /// file has it. Returns the number of segments found, and the place of the last one.
 ///
-/// The path refers to the merged service in `view`, whose lists can have another order. So a list item is found by its
-/// merged value, or by `item`, which is its location if the loader has recorded one.
+/// The path refers to the merged service in `view`, whose lists can have another order. So [`child_as_written`] looks
+/// for a list item by `item`, its location if the loader has recorded one, or by its text, before it trusts an index.
 fn descend(
     mut node: &Node,
     path: &[String],

@@ -178,8 +178,8 @@ impl CompiledPolicy {
         Ok(findings.into_values().map(|(finding, _)| finding).collect())
     }
 
-    /// Builds the finding for a `place` at which a `service` breaks this policy of the team. The caller adds a note for
-    /// each violation there, of which `error` is the first.
+    /// Builds the finding for a `place` at which a `service` breaks this policy of the team. The caller adds notes for
+    /// the violations there, of which `error` is the first.
     fn violation(
         &self,
         service: &str,
@@ -247,7 +247,7 @@ pub fn check(
 }
 
 /// Returns each service that Docker accepts, with its *view*: the JSON that a team's policies validate, without the
-/// unknown and confidential values.
+/// unknown and confidential values. A service that a file outside the repository defines is left out.
 fn accepted_views<'a>(
     stack: &'a Stack,
     sources: &Sources,
@@ -257,8 +257,8 @@ fn accepted_views<'a>(
     let document = yaml::parse(SourceId::default(), &stack::show(stack));
     let mut configs = document.root.get("services").map_or_default(to_json);
 
-    // A refused value is absent from that form, and a policy would report it as missing. A refusal that is only due to
-    // an unset variable does not count, because the view marks that value as unknown.
+    // A refused value can be absent from that form, and a policy would then report it as missing. A refusal that is
+    // blamed on an unset variable does not count, because the view marks that value as unknown.
     let problems = stack.problems.iter().chain(&stack.incomplete);
     let refusals = problems.filter(|it| it.refusal.is_some() && !it.lacks_variable);
     let refused: rustc_hash::FxHashSet<_> =

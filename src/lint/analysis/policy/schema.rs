@@ -119,8 +119,8 @@ pub(super) struct PolicySchema {
 }
 
 impl PolicySchema {
-    /// Checks that a policy's JSON Schema has only known keywords, and is small enough to evaluate. The validator
-    /// checks the values of the keywords later.
+    /// Checks that a policy's JSON Schema has only known keywords, has no dangling references, and is small enough to
+    /// evaluate. The validator checks the values of the keywords later.
     pub(super) fn new(root: Json) -> Result<Self, UnusableSchema> {
         // The *parts* are the schema and all its subschemas, each with its JSON pointer.
         let mut parts = Vec::new();

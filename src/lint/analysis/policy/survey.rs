@@ -105,7 +105,8 @@ impl Survey<'_> {
     /// records in `doubts` the keywords whose results depend on a *gap*: an unknown value, such as
     /// `replicas: ${COUNT}`. Returns whether the result of `part` can depend on one.
     ///
-    /// `path` is the place of `part` in the schema, and `pointer` that of `value` in the service.
+    /// `path` has the keywords that have led to `part`, including each `$ref`. `pointer` is the place of `value` in the
+    /// service.
     fn part(
         &mut self,
         part: &Json,
@@ -115,8 +116,8 @@ impl Survey<'_> {
     ) -> Result<bool, TooMuchWork> {
         self.enter_part()?;
 
-        // For `unevaluatedProperties` or `unevaluatedItems`, the validator applies the other keywords a second time,
-        // which costs as much again.
+        // For `unevaluatedProperties` or `unevaluatedItems`, the validator may apply the other keywords a second time,
+        // so charge them twice.
         let has_unevaluated = UNEVALUATED.iter().any(|it| part.get(it).is_some());
         let passes = if has_unevaluated { 2 } else { 1 };
 
@@ -335,7 +336,8 @@ fn cost(keyword: &str, argument: &Json, value: &Json) -> usize {
         ("patternProperties", Json::Object(all)) => {
             all.keys().map(|it| pattern_cost(it)).sum::<usize>() * length(value).unwrap_or(1)
         }
-        // A violation of these, or of `not`, holds a copy of the value or of the schema.
+        // A violation of `anyOf` or `oneOf` copies the value for each alternative, and one of `not` copies its schema.
+        // `uniqueItems` compares whole items.
         ("anyOf" | "oneOf" | "uniqueItems", _) => {
             1 + size(value) * length(argument).unwrap_or(1) / 16
         }

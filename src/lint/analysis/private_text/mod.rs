@@ -64,8 +64,8 @@ pub(super) fn find_on_swarm(
     let mut private = PrivateText::new(origin, Arc::clone(&running.pieces));
     // A file that was exported from the swarm only repeats it, so its text does not count as public.
     if !context.is_export {
-        // The generated values of the shell need not be withheld here. In free text they are private anyway, and the
-        // names that contain them are those that the swarm runs.
+        // The generated values of the shell are not withheld here, so a name can show them. In free text they are
+        // private anyway.
         let inputs =
             PrivateInputs { generated: Vec::new(), ..PrivateInputs::of(stack, sources, context) };
         add_repository_text(&mut private, &inputs, stack, sources, context);
@@ -94,9 +94,9 @@ pub(super) fn find_on_swarm(
 }
 
 impl PreparedDeploy<'_> {
-    /// Returns what a report that prints the resolved specs may show, or `None` if Git has all their text. It is
-    /// stricter than what applies to findings: even a plain word such as `south` is masked if only the shell supplies
-    /// it.
+    /// Returns what a report that prints the resolved specs may show, or `None` if no text is known to be private. It
+    /// can be stricter than what applies to findings: even a plain word such as `south` is masked if only the shell
+    /// supplies it.
     ///
     /// `old_files` are the other side of a comparison, whose text may be shown too.
     pub fn private_text(
@@ -155,7 +155,7 @@ fn add_repository_text(
         .map_or_default(|it| it.public_variables(private.origin()))
         .with_unknown_values(&ignored);
 
-    // A value that differs from the committed one comes from elsewhere, such as the shell, and is masked.
+    // A value that differs from the committed one comes from elsewhere, such as the shell, and counts as private.
     let mut uncommitted = set_variables;
     uncommitted.retain(|it| environment.get(*it) != committed.get(*it));
     for variable in located(&uncommitted, stack, context) {
@@ -163,8 +163,8 @@ fn add_repository_text(
         private.add_variable(variable);
     }
 
-    // Next to a real swarm, all text is private until it is shown to be public, including that of an `env_file`.
-    // Without one, only the shell's values are.
+    // Next to a real swarm, free text is private until it is shown to be public, including that of an `env_file`.
+    // Without one, only the values of the `uncommitted` variables need that proof.
     if private.origin() == TextOrigin::SwarmAndFiles {
         add_env_files(private, stack, sources, context);
     }

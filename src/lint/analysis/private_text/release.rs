@@ -96,8 +96,9 @@ impl<'a> NameSuppliers<'a> {
     /// Decides for each variable in an image or a host, such as `TAG` in `app:${TAG}`, whether reports may show its
     /// value although it comes from an env file that Git ignores.
     ///
-    /// They may if the value is the variable's own, its name does not sound secret, and the running services already
-    /// have the variable or its value there. The pieces of such a value go to `allowed`, and the others to `refused`.
+    /// They may only if the value is the variable's own, its name does not sound secret, and the running services
+    /// already have the variable or its value there. The pieces of such a value go to `allowed`, and the others to
+    /// `refused`.
     fn of(
         inputs: &'a PrivateInputs,
         stack: &Stack,
