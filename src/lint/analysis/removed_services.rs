@@ -17,7 +17,7 @@ use crate::rules::shared::removal::heirs;
 /// and updates those of `specs`. Their ports and their room on the nodes are free for the deploy.
 ///
 /// `twin` is a running stack that is probably this one under its real name. Its services count as gone too, because the
-/// deploy replaces them.
+/// deploy is assumed to replace them.
 pub(super) fn removed_services(
     specs: &Specs,
     twin: Option<&String>,

@@ -17,7 +17,7 @@ pub(super) fn find(stack: &Stack, specs: &Specs, context: &DeployContext) -> Opt
         context.request.cluster.filter(|_| stack.unknown.is_name_inferred && !context.is_export)?;
     let is_from_git = cluster.running.as_ref().is_some_and(|it| !it.is_real_swarm());
     // A state that is derived from earlier files shows no real names. Without published ports or reservations, a wrong
-    // name causes no conflict.
+    // name causes no conflict over ports or room.
     if is_from_git || !specs.services.values().any(can_conflict) {
         return None;
     }

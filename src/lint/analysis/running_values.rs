@@ -53,7 +53,8 @@ pub(super) fn trace(
 }
 
 /// Returns the variables whose places the specs don't show, because their values have been filled in: the `emptied`
-/// ones, which the shell sets to an empty string, the secrets that are set, and those whose default was used.
+/// ones, which the shell sets to an empty string, the secrets that are set, and those whose default was used. The last
+/// two kinds only count outside `environment` and `image`.
 ///
 /// Finding their places is slow, so they are only returned if the deploy certainly changes one of the running `texts`.
 fn traceless_variables(
@@ -62,7 +63,7 @@ fn traceless_variables(
     emptied: &BTreeSet<String>,
 ) -> BTreeSet<String> {
     let mut traceless = BTreeSet::new();
-    // A *text* is a string outside `environment`, such as a command or a label.
+    // This only counts strings outside `environment`, such as a command or a label.
     if texts.has_changed_text() {
         let is_traceless =
             |it: &&VariableUse| if it.is_set { is_secret_name(&it.name) } else { it.has_default };

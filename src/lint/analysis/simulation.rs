@@ -151,12 +151,12 @@ impl Simulation {
         let removed = members().flat_map(|it| &it.removed).cloned().collect();
         let jobs = members().flat_map(|it| &it.jobs).cloned().collect();
         let mut cluster = removed_services::without(before, &removed, &jobs).into_owned();
-        // Facts such as the paths that all nodes share come from the stacks' inventories. `before` can lack them, if
-        // its nodes are only assumed, or if the stacks have different inventories.
+        // Facts such as the paths that all nodes share come from the inventories of all stacks, and replace those of
+        // `before`.
         cluster.facts = joint_inventory(&parts);
         let networks = joint_networks(&parts);
-        // Give each constraint such as `node.hostname == ${DB_NODE}` the value with which the tasks fit best, so that a
-        // wrong guess can't cause a shortage.
+        // Give constraints such as `node.hostname == ${DB_NODE}` the values with which the tasks fit best, so that a
+        // wrong guess doesn't cause a shortage.
         let parts = assumed_constraints::with_values(parts, &cluster, |it| {
             shortage(it, &networks, &cluster)
         });
@@ -489,8 +489,8 @@ fn deployed_stacks(parts: &[SimulatedStack]) -> DeployedStacks<'_> {
     let mut names = FxHashSet::default();
     let stacks =
         parts.iter().rev().map(|SimulatedStack { member, includes_unknown_sizes, .. }| {
-            // An `uncertain` service has an unknown size, as with `replicas: ${COUNT}`. Some simulations leave it out,
-            // so that a guess cannot take room from others.
+            // An `uncertain` service takes an unknown amount of room, as with reservations and `replicas: ${COUNT}`.
+            // Some simulations leave it out, so that a guess cannot take room from others.
             let services = member
                 .specs
                 .services

@@ -117,8 +117,8 @@ impl<'a> StackAssumptions<'a> {
     /// Returns what a finding assumes if the deploy might change the files before Docker reads them.
     ///
     /// For example, if a script pipes `stack.yml` through an unknown program, which is a *step*, an error about a
-    /// missing `image` assumes that this program doesn't add it. Returns `None` if no such change would resolve the
-    /// finding.
+    /// missing `image` assumes that this program doesn't add it. Returns `None` if no such change is expected to
+    /// resolve the finding.
     fn about_steps(&self, finding: &Finding<Stated>) -> Option<Assumption> {
         let unknown = &self.stack.unknown;
         let assumption = match unknown.steps.first() {
@@ -182,7 +182,7 @@ impl<'a> StackAssumptions<'a> {
     /// reported as unused.
     pub(super) fn may_need(&self, directive: &Directive) -> bool {
         let stack = self.stack;
-        // The stack files that we have not seen can cause any finding.
+        // Assume that the stack files that we have not seen can cause any finding.
         if stack.unknown.partial.is_some() {
             return true;
         }
@@ -220,16 +220,16 @@ impl<'a> StackAssumptions<'a> {
         // In a path such as `services.web.image`, the index 2 has the key of the service's setting.
         let may_cause_finding = |it: &VariableUse| match it.path.get(2).map(String::as_str) {
             Some("image") => covers(&it.place.span),
-            // No other variable can cause a finding about the image.
+            // Assume that no other variable causes a finding of the rules about images.
             _ if is_about_image => false,
-            // Unlike a label, a setting such as `deploy.replicas` decides findings about other keys of the service.
+            // A setting such as `deploy.replicas` decides findings about other keys. Assume that a label doesn't.
             Some("deploy") if !it.path.iter().any(|key| key == "labels") => {
                 is_in_covered_service(it)
             }
             _ => covers(&it.place.span),
         };
 
-        // Rules stay silent about a value that is unknown here, so it may hide a finding anywhere in its service.
+        // A value that is unknown here can keep a rule silent, so it may hide a finding anywhere in its service.
         let may_hide_finding = || {
             stack.unknown_value_spans.iter().any(covers)
                 || stack.unknown_uses().any(is_in_covered_service)
@@ -240,8 +240,8 @@ impl<'a> StackAssumptions<'a> {
     /// Returns what a finding of `rule` at `span` assumes about the unknown inputs, or `None` if it holds regardless.
     /// `level` is the severity that the rule reported.
     ///
-    /// A finding in a value such as `${PORT:-80}` assumes that the default applies. Any other finding assumes at most
-    /// that no further stack file resolves it.
+    /// For example, a finding in `${PORT:-80}` assumes that the default applies, if the deploy may set `PORT`. Others
+    /// can assume that no step fills in a placeholder, or that no further stack file resolves them.
     fn about_unknown_inputs(&self, rule: &Rule, span: Span, level: Severity) -> Option<Assumption> {
         // Docker may refuse a placeholder in an `env_file`, but a step such as `sed` might fill it in first.
         if rule.impact.stops() == FailureScope::Deploy
@@ -249,7 +249,7 @@ impl<'a> StackAssumptions<'a> {
         {
             return Some(assumption);
         }
-        // Such a rule is about how the file is written, which no variable or other file changes.
+        // Such a rule is about how the file is written, so its findings are taken to hold for any unknown inputs.
         if rules::is_about_written_text(rule) {
             return None;
         }
@@ -274,10 +274,10 @@ impl<'a> StackAssumptions<'a> {
             return None;
         }
 
-        // No command merges the files, but another file has something that this one lacks.
+        // No command is known to merge the files, but another file has something that this one lacks.
         let is_evidence_weak = matches!(partial, PartialStack::SuppliedBy(_));
-        // `is_unseen` allows that another file has anything that these lack. Weak evidence only excuses errors, and not
-        // the one about a network that was probably just left out of `networks`.
+        // `is_unseen` allows that another file has anything that these lack. With weak evidence, it is only set for
+        // errors, and not for the one about a network that was probably just left out of `networks`.
         let is_unseen =
             !is_evidence_weak || (level == Severity::Error && !self.is_forgotten_network(span));
 
@@ -379,7 +379,7 @@ impl<'a> StackAssumptions<'a> {
         if is_about_unused_object || fix.edits.iter().any(|it| self.has_version(it.span)) {
             return !unknown.shared && unknown.partial.is_none();
         }
-        // Such a rule is about how the file is written, which no variable or other file changes.
+        // Such a rule is about how the file is written, so its fix is taken to be right for any unknown inputs.
         if rules::is_about_written_text(rule) {
             return true;
         }
@@ -428,18 +428,18 @@ fn faults_of_files(stack: &Stack, sources: &Sources) -> FxHashSet<Span> {
     before_merge.chain(lasting_problems::find(stack, sources)).map(|it| it.span).collect()
 }
 
-/// Returns the spans of the problems that remain even if the deploy edits the files first. A step such as `sed` can
-/// fill in an invalid value, but is hardly there to correct a misspelled key.
+/// Returns the spans of the problems that are assumed to remain even if the deploy edits the files first. A step such
+/// as `sed` can fill in an invalid value, but is hardly there to correct a misspelled key.
 fn typos(stack: &Stack) -> FxHashSet<Span> {
     let mut spans = FxHashSet::default();
-    // Without such a step, every problem remains, so none has to be singled out.
+    // Typos only have to be singled out if the deploy may have such a step.
     if !stack.unknown.may_be_repaired() {
         return spans;
     }
     spans.extend(stack.problems.iter().filter(|it| rules::is_typo(it)).map(|it| it.span));
 
-    // A network or volume that is missing from the declarations counts as a typo too, unless a known command passes the
-    // file through a program, which could add the declaration.
+    // An undeclared object, such as a network, counts as a typo too if its file declares others of that kind. The
+    // exception is a known command that passes the file through a program, which could add the declaration.
     let has_known_step = !stack.unknown.steps.is_empty() && !stack.unknown.is_undeployed;
     if !has_known_step {
         let forgotten = stack.problems.iter().filter(|it| is_forgotten_declaration(it, stack));

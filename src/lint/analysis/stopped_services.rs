@@ -11,12 +11,13 @@ use crate::rules::framework::collected::CollectedFindings;
 use crate::rules::framework::diagnostic::Severity;
 use crate::rules::framework::finding::{Finding, FindingOrigin, Stated};
 
-/// Reports an error if the deploy in `diff` stops a global service, because its new constraints match no node.
+/// Raises the finding about a constraint that matches no node to an error, if the deploy in `diff` thereby stops a
+/// global service.
 ///
 /// On its own, such a constraint is only a warning, because the service may be waiting for its first node.
 pub(super) fn report(diff: &Diff, rules_to_run: RulesToRun, found: &mut CollectedFindings) {
-    // An error would make `swarm-plan plan` fail, but its exit code is about tasks that can't be scheduled, and this
-    // service has none. The command names the service in its verdict instead.
+    // An error would make `swarm-plan plan` fail, although this service has no task that stays pending. The command
+    // names the service in its verdict instead.
     if rules_to_run == RulesToRun::Plan {
         return;
     }

@@ -100,8 +100,8 @@ pub(super) struct SuppressedFindings {
 /// Removes and returns the findings that ignore comments suppress.
 ///
 /// A comment *accepts* a finding if it names what changes, as `ignore[image-major-jump: 17]` does. One with only a rule
-/// *silences* it. If that hides an *impact*, which is a warning or an error that the change causes, the finding is also
-/// listed in `unnamed_impacts`, because the comment may have been written for an earlier change.
+/// *silences* it. If that hides an *impact*, which is a warning or an error that the change causes, the finding is
+/// usually also listed in `unnamed_impacts`, because the comment may have been written for an earlier change.
 pub(super) fn apply(
     directives: &mut [Directive],
     stack: &str,

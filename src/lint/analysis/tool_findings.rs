@@ -9,7 +9,7 @@ use crate::rules::framework::diagnostic::{Fix, FixEffect, Safety, Severity};
 use crate::rules::framework::finding::{Finding, Stated};
 use crate::rules::id;
 
-/// Adjusts the findings of a stack whose files also go through another tool, such as Compose or Ansible. The rules
+/// Adjusts the findings of a stack whose files also go through another tool, such as Compose or Ansible. Most rules
 /// assume that only Docker reads the files, exactly as they are written.
 pub(super) fn adjust_findings(findings: &mut Vec<Finding<Stated>>, stack: &Stack) {
     let tool = &stack.tool;
@@ -17,7 +17,7 @@ pub(super) fn adjust_findings(findings: &mut Vec<Finding<Stated>>, stack: &Stack
     if tool.is_merged {
         drop_findings_before_merge(findings, stack);
     }
-    // If `docker compose` may run the files too, a fix must not remove the keys that only Swarm ignores.
+    // If `docker compose` may run the files too, a safe fix must not remove the keys that only Swarm ignores.
     if tool.compose_use != ComposeUse::No {
         protect_compose(findings, stack);
     }
@@ -43,7 +43,7 @@ pub(super) fn name_deploy_command(
     }
 }
 
-/// Drops the errors that `compose-output-refused` already reports at the same place, if Compose merges the files first.
+/// Drops the other errors at each place for which `compose-output-refused` reports a certain refusal.
 fn drop_findings_before_merge(findings: &mut Vec<Finding<Stated>>, stack: &Stack) {
     let certain =
         stack.tool.compose_output.iter().filter(|it| it.likelihood == Likelihood::Certain);

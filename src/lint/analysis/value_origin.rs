@@ -57,8 +57,8 @@ pub trait VariableOrigins: Sync {
     fn public_variables(&self, origin: TextOrigin) -> Environment;
 }
 
-/// Adds a note such as "`PORT` is set at .env:3." to each finding about a value that comes from an env file, because
-/// that is where it can be fixed.
+/// Adds a note such as "`PORT` is set at .env:3." to the findings that depend on a value from an env file, because that
+/// is where they can be fixed.
 pub(super) fn add_notes(
     findings: &mut [Finding],
     stack: &Stack,

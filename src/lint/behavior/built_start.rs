@@ -61,8 +61,8 @@ impl<'a> BuiltStart<'a> {
     /// Works out what the container of a service runs at its start, from the stack file, its Dockerfile and its start
     /// scripts.
     ///
-    /// Returns `None` if the service has no Dockerfile, or if any step of the start is unknown. Rules can therefore
-    /// conclude that the container does nothing else.
+    /// Returns `None` if the service has no Dockerfile, or if the start seems to have a step that we can't see.
+    /// Otherwise, rules assume that the container does nothing else.
     pub(crate) fn of(service: &'a Named<Service>, stack: &'a Stack) -> Option<Self> {
         let dockerfile = stack.images.dockerfile(service)?;
         let has_entrypoint = service.entrypoint.is_some() || !dockerfile.entrypoint.is_empty();
@@ -73,7 +73,8 @@ impl<'a> BuiltStart<'a> {
 
         let mut texts = start_items(service, dockerfile);
         let mut line = CommandLine::of(&texts);
-        // An unknown variable could name any program or file, unless it is an option's value, as in `--level ${LEVEL}`.
+        // An unknown variable could name any program or script. Assume that an option's value, as in
+        // `--level ${LEVEL}`, does not.
         if has_unknown(command_line(service)) && line.commands.iter().any(has_variable_operand) {
             return None;
         }

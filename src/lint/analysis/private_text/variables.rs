@@ -31,8 +31,8 @@ pub(super) struct PrivateInputs {
 }
 
 impl PrivateInputs {
-    /// Finds the inputs of a stack that reports must not show because of their source: the env files that Git ignores,
-    /// the variables that come from them, and the variables of the shell whose values look like generated keys.
+    /// Finds the inputs of a stack that are private because of their source: the env files that Git ignores, the
+    /// variables that come from them, and the variables of the shell that `is_unrecognized_key` takes for keys.
     pub(super) fn of(stack: &Stack, sources: &Sources, context: &DeployContext) -> Self {
         // Without the origins of the variables, no source is known.
         let Some(origins) = context.variable_origins else { return Self::default() };
@@ -65,7 +65,7 @@ impl PrivateInputs {
         self.ignored.is_empty() && self.generated.is_empty() && self.files.is_empty()
     }
 
-    /// Returns the text that reports must hide even inside a name, because it comes from these private inputs: env
+    /// Returns the text that reports hide even inside a path or a host, because it comes from these private inputs: env
     /// files that Git ignores, and values of the shell that look like keys.
     pub(super) fn withheld(
         &self,
@@ -100,8 +100,8 @@ impl PrivateInputs {
     }
 
     /// Tells `withheld` which text needs no hiding, even if a private value has the same words: the stack files, the
-    /// env files that Git does not ignore, the names of objects, which Docker lists to everyone, and the paths that
-    /// reports show.
+    /// env files that Git does not ignore, the `public_names`, such as those of objects, which Docker lists to
+    /// everyone, and the paths of the working directory and the env files.
     fn add_public_text(
         &self,
         withheld: &mut WithheldText,
@@ -152,7 +152,7 @@ impl PrivateInputs {
 }
 
 /// Hides the values of the shell that look like generated keys in the output that belongs to no single stack, such as a
-/// plan. An image stays readable, even if another stack has its tag in a label.
+/// plan. An image usually stays readable, even if another stack has its tag in a label.
 pub(super) fn hide_in_streams(inputs: &PrivateInputs, stack: &Stack, context: &DeployContext) {
     let Some(origins) = context.variable_origins else { return };
     for piece in inputs.generated.iter().flat_map(|it| generated_pieces(&it.value)) {
@@ -225,7 +225,7 @@ pub(super) fn located(
     for used in stack.variables.iter().filter(|it| names.contains(it.name.as_str())) {
         let own = places.entry(&used.name).or_default();
         own.push(used.place.span);
-        // The report of a changed field points at its key, such as `command`, and not at the string in it.
+        // The report of a changed field can point at its key, such as `command`, and not at the string in it.
         if let [section, service, key, ..] = &used.path[..]
             && section == "services"
         {

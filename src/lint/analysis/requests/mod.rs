@@ -66,8 +66,8 @@ impl InboundRoutes {
     /// Knows nothing beyond the specs.
     pub const NONE: &Self = &Self(BTreeMap::new());
 
-    /// Finds out how requests reach each service of a deploy: through nginx, Traefik or published ports. That decides
-    /// which requests fail while the service is updated.
+    /// Finds out how requests reach each service of a deploy: through an nginx that holds the addresses of its tasks,
+    /// through Traefik, or through published ports. That decides which requests fail while the service is updated.
     pub fn new(prepared: &PreparedDeploy, sources: &Sources) -> Self {
         let stack = &prepared.stack;
         let mut resolving_proxies = address_holders(prepared, sources);
@@ -150,8 +150,8 @@ fn unreachable_for_traefik(stack: &Stack) -> BTreeSet<&str> {
     dropped.map(|it| it.service.as_str()).chain(rules::cut_off_from_traefik(stack)).collect()
 }
 
-/// Returns how requests reach a service through Traefik, or `None` if Traefik does not route to it. `running` says how
-/// often the Traefik that serves it in a real swarm polls for tasks.
+/// Returns how requests reach a service through Traefik, or `None` if its labels give it no route, or if it is Traefik
+/// itself. `running` says how often the Traefik that serves it in a real swarm polls for tasks.
 fn through_routing_table(
     service: &Named<Service>,
     spec: &ServiceSpec,
@@ -176,7 +176,7 @@ fn through_routing_table(
 }
 
 /// Whether the tasks of a service have a health check, from the stack file or from the image. Returns `None` if that
-/// depends on an unknown variable, or on an image that we know nothing about.
+/// depends on an unknown variable, or on an image that might have a check which we don't see.
 fn runs_health_check(service: &Named<Service>, stack: &Stack) -> Option<bool> {
     let disables = service.disables_healthcheck();
     if disables.is_unknown() {

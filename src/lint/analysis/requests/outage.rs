@@ -40,8 +40,8 @@ impl Entrance {
         // Without a health check, a new task gets requests while its program is still starting.
         let unready = if self.has_health_check == Some(false) { assumptions.start } else { 0 };
         match self.way {
-            // No way from the outside is known, so only other services call it. They lose the last task when Swarm
-            // withdraws its address, which is before it has stopped.
+            // No way from the outside is known, so assume that only other services call it. They lose the last task
+            // when Swarm withdraws its address, which is before it has stopped.
             RequestPath::None if update.course.min_running == 0 => {
                 Some(sweep(&lives(update, unready, 0), |at| at))
             }
@@ -116,7 +116,7 @@ fn lives(update: &Update, unready: u64, closing: u64) -> Vec<Life> {
 /// Returns the worst outage behind a proxy that polls for the list of tasks once in each `period`.
 ///
 /// The outage depends on the *phase*, which is the moment within the period at which the proxy polls. It is worst if a
-/// poll just misses a change of the list, so the phases of those changes are tried.
+/// poll just misses a change of the list, so the phases of up to `MAX_PHASES` of those changes are tried.
 fn with_polling(lives: &[Life], period: u64) -> Outage {
     // 0 and `NEVER` stand for before and after the update, and are no changes to notice.
     let is_event = |at: &u64| !matches!(*at, 0 | NEVER);

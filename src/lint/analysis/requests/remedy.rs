@@ -37,7 +37,7 @@ impl InboundRoutes {
     /// Returns the edits that keep the `services` from losing requests during an update, each with the services that
     /// need it.
     ///
-    /// Requests fail for three reasons, each with its own edit:
+    /// This covers three reasons for which requests fail, each with its own edit:
     ///
     /// - *Lag*: Traefik keeps using a task that has stopped. The edit changes the routing.
     /// - A new task gets requests before it is ready. The edit adds a health check.

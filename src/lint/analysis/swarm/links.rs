@@ -93,8 +93,8 @@ fn is_upstream(call: &ServiceCall, spec: &ServiceSpec) -> bool {
 /// else stops working if a service is down.
 ///
 /// The `deployed` stacks are those that the plan deploys, so all their files count. The `running` ones are already in
-/// the swarm, and their files may have been edited since. Those supply only the configs, which the swarm does not show,
-/// and no hosts from variables or commands (`in_settings`).
+/// the swarm, and their files may have been edited since. Those supply the hosts in their configs, which the swarm does
+/// not show, and the routes of their proxies, but nothing to `in_settings`.
 pub(in crate::analysis) fn of_swarm<'a>(
     plan: &Plan,
     deployed: impl Iterator<Item = &'a Arc<StackLinks>> + Clone,

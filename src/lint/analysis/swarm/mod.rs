@@ -244,7 +244,7 @@ impl SwarmModel {
         focus: Option<BTreeSet<usize>>,
         running_links: Vec<Arc<StackLinks>>,
     ) -> Arc<Self> {
-        // `may_be_undeployed` means that another stack is more likely to be deployed, and a lone stack has no other.
+        // `may_be_undeployed` keeps a doubtful stack apart from the others in the model, and a lone stack has none.
         if let [only] = &mut entries[..] {
             only.may_be_undeployed = false;
         }
@@ -315,8 +315,9 @@ impl SwarmModel {
 
     /// Simulates all stacks of the swarm, and returns the part of the plan about those with the indexes `shown`.
     ///
-    /// Some stacks may never be deployed, as when no script names them. If something fails, the swarm is simulated
-    /// again without those, so that the result can say whether the failure depends on them.
+    /// Some stacks may never be deployed, as when no script names them. If there are any and something fails, the swarm
+    /// is simulated again without them and without the services of unknown size, so that the result can say whether the
+    /// failure depends on a guess.
     pub fn plan<'a>(
         &'a self,
         shown: &[usize],
@@ -331,7 +332,7 @@ impl SwarmModel {
             let after_loss =
                 if asks_for_room { simulation.after_loss(&plan, &names) } else { None };
             let mut failures = simulation.failure_model(&plan).clone();
-            // In a report about only some stacks, a node failure lists just their services and those that they need.
+            // In a report about only some stacks, a node failure leaves out the services that don't concern them.
             if has_selected || shown.len() < self.entries.len() {
                 failures.select(&mut plan, &names);
             }
@@ -421,8 +422,8 @@ impl StackInSwarm {
     /// Returns a handle through which the stack `member` reads its simulations on the nodes of `cluster`.
     ///
     /// `known` is an existing handle for this stack, and `is_same_state` says whether it was made for `cluster`.
-    /// Reusing it saves simulating the swarm again. If it was made for other files, such as those before a fix, or for
-    /// another state, only its other stacks are kept.
+    /// Reusing it saves simulating the swarm again. If it was made for another state, or for a member that `is_like`
+    /// rejects, as after a fix that changes a spec, only its other stacks are kept.
     pub(super) fn of(
         member: SwarmMember,
         cluster: &Cluster,
@@ -477,8 +478,9 @@ impl StackInSwarm {
         self.member().is_rejected
     }
 
-    /// Returns the simulation by which this stack is judged. It has all of the stack's own services, but nothing of
-    /// other stacks that rests on a guess, so that a wrong guess about them can't cause an error here.
+    /// Returns the simulation by which this stack is judged. It has the stack's own services of unknown size, but
+    /// neither those of other stacks nor the other stacks that might not be deployed, so that these guesses can't cause
+    /// an error here.
     pub(super) fn simulation(&self) -> &Simulation {
         let swarm = &self.swarm;
         let own = self.index;
@@ -486,7 +488,7 @@ impl StackInSwarm {
             // It may never run next to the other stacks, so it is simulated alone.
             self.own.get_or_init(|| swarm.simulate([(own, SimulatedServices::All)].into_iter()))
         } else if self.member().uncertain.is_empty() {
-            // The shared simulation only lacks services of unknown size, as with `replicas: ${COUNT}`, and it has none.
+            // It has no services of unknown size, which the shared simulation would leave out.
             swarm.certain()
         } else if swarm.entries.len() == 1 {
             // There is no other stack whose guesses would have to be left out.
@@ -524,9 +526,8 @@ impl StackInSwarm {
 
         let earlier: Vec<usize> =
             swarm.deployed().filter(|index| self.can_follow(*index)).collect();
-        // Another simulation can only show something new in two cases: this stack might not be deployed, and so has
-        // only been simulated alone, or a stack after it in the shared simulation lacks room, and might come first
-        // instead.
+        // Another simulation is only worth the time in two cases: this stack might not be deployed, and so has only
+        // been simulated alone, or a stack after it in the shared simulation lacks room, and might come first instead.
         let competes_for_room = self.may_be_undeployed() || self.has_waiting_successor(&earlier);
         competes_for_room.then(|| {
             let others = earlier.into_iter().map(|index| (index, SimulatedServices::OfKnownSize));

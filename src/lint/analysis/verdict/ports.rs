@@ -38,7 +38,7 @@ impl PortsOutcome {
     /// outcome that applies wins.
     pub fn of(matrix: &Matrix, facts: PortFacts) -> Self {
         // An inner port is only for traffic between nodes, so a single node needs none. `unforeseen` has the services
-        // that publish a port whose number Docker chooses.
+        // whose published port can't be predicted, as one in host mode without a number.
         let needs_no_port = matrix.cluster.nodes.len() == 1
             && matrix.unforeseen.is_empty()
             && matrix.rows.iter().all(|it| it.purpose.is_inner());
