@@ -26,8 +26,8 @@ pub fn overwritten<'a>(
 
     let mut fields = candidates(change, diff);
     fields.retain(|field| {
-        // A running value that no commit has was set by hand. The Git history answers that separately for the image,
-        // and gives `None` if it cannot tell.
+        // Assume that a running value which the commits don't explain was set by hand. The Git history answers that
+        // separately for the image, and gives `None` if it cannot tell.
         let by_history = if field.path == IMAGE_PATH {
             history.and_then(|it| it.has_image).map(|is_committed| !is_committed)
         } else {

@@ -41,7 +41,7 @@ pub(crate) fn read(stack: &Stack, disk: &dyn Files) -> BTreeMap<String, String> 
     paths.into_iter().filter_map(text_at).collect()
 }
 
-/// Returns the files of the repository that a service gets as configs or bind mounts, with their texts. Of a mounted
+/// Returns the readable text files of the repository that a service gets as configs or bind mounts. Of a mounted
 /// directory, it has only the files that a known program such as nginx loads.
 pub(crate) fn of_service<'a>(service: &Service, stack: &'a Stack) -> Vec<MountedText<'a>> {
     let of_programs = mounted(service, stack).into_iter().map(|(file, text)| MountedText {

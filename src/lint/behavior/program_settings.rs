@@ -28,8 +28,8 @@ impl ProgramSetting {
         });
         let mut settings: Vec<_> = variables.collect();
 
-        // `--port=80` and `--port 80` both give the name `--port`. `option` is the previous word, if that awaits a
-        // value. Any other word is positional, and has no name.
+        // `--port=80` and `--port 80` both give the name `--port`. `option` is the previous word if that is an option
+        // without `=`, which is assumed to take a value. Any other word is positional, and has no name.
         let mut option = "";
         for word in &command_words(service) {
             let (name, value) = match word.split_once('=') {

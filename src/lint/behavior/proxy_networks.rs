@@ -93,7 +93,7 @@ pub(crate) fn add_network_label(
     format!("add the label {label}{placeholder_hint}")
 }
 
-/// Whether a reverse proxy reaches services through the network with this key.
+/// Whether a reverse proxy is on the network with this key. If no proxy is known, this is a guess.
 pub(crate) fn is_proxy_network(key: &str, stack: &Stack) -> bool {
     const NAMES: [&str; 4] = ["caddy", "proxy", "public", "traefik"];
 
@@ -103,8 +103,9 @@ pub(crate) fn is_proxy_network(key: &str, stack: &Stack) -> bool {
         return proxies.iter().any(|it| it.is_on(key, stack));
     }
 
-    // No proxy is in the repository, so guess. Another stack usually shares a network that is external or has a `name`.
-    // It is the proxy's if its name suggests that, or if a service on it has labels for a route.
+    // Neither this stack nor a neighbor has such a proxy. Another stack usually shares a network that is external or
+    // has a `name`. Assume that it is the proxy's if its name suggests that, or if a service on it has labels for a
+    // route.
     let SwarmName::Exact(name) = swarm_name(key, stack) else { return false };
     let is_routed = |service: &Service| {
         let labels = service.deploy.iter().flat_map(|it| &it.labels);
@@ -178,10 +179,9 @@ impl<'a> PeerService<'a> {
     }
 
     /// Whether this service, which can belong to another stack, might be on the network that has this `key` in `stack`.
-    /// If something is unknown, the answer is yes.
     pub(crate) fn may_be_on(self, key: &str, stack: &Stack) -> bool {
         let keys = attached_network_keys(self.service());
-        // Nothing is ruled out for a service on the node's own network, or on one whose name is unknown.
+        // Nothing is ruled out for a service on the node's own network, or on one whose key is unknown.
         if keys.contains(&"host") || has_unknown_network(self.service()) {
             return true;
         }

@@ -43,7 +43,8 @@ pub struct Revert {
 
 impl Revert {
     /// Describes how the `new` spec undoes the last update of a running `service`, by comparing both with the previous
-    /// spec that Swarm keeps. Returns `None` if no setting gets its previous value back.
+    /// spec that Swarm keeps. Returns `None` if [`before_last_update`] finds no such spec, or if no setting gets its
+    /// previous value back.
     pub(crate) fn of_last_update(
         service: &RunningService,
         new: &ServiceSpec,
@@ -66,7 +67,8 @@ impl Revert {
     }
 
     /// Describes how the `new` spec of a running `service` goes back to its `earlier` version, from before some recent
-    /// commits. Returns `None` if no setting gets its earlier value back, or if the service wasn't updated recently.
+    /// commits. Returns `None` if no setting gets its earlier value back, or if the last update is not recent or was a
+    /// rollback.
     fn of_commit(
         earlier: &EarlierVersion,
         service: &RunningService,
@@ -74,8 +76,8 @@ impl Revert {
         stack: &Stack,
     ) -> Option<Self> {
         let mut differing = changed_paths(&earlier.spec, new);
-        // The earlier spec has `${NAME}` for each value that Git doesn't store, which never equals the real value. So a
-        // setting only counts as different if it differs in `HEAD` too, which has the same placeholders.
+        // The earlier spec has `${NAME}` for each value that Git doesn't store, which never equals the real value.
+        // `HEAD` has the same placeholders, so if it stands for the files, a setting must differ there too.
         if let Some(in_head) = &earlier.differing_in_head {
             differing.retain(|it| in_head.contains(it));
         }
@@ -186,8 +188,8 @@ impl Reverts {
             let earlier = histories.get(&new.name).into_iter().flat_map(|it| &it.earlier_versions);
             let of_commits =
                 earlier.rev().filter_map(|it| Revert::of_commit(it, service, new, stack));
-            // Choose the version of which the most settings come back. Among equals, the last one wins, which is the
-            // newest.
+            // Choose the version of which the most settings besides the image come back. Among equals, the last one
+            // wins, which is the newest.
             let all = of_commits.chain(Revert::of_last_update(service, new, stack));
             Some((key.to_owned(), all.max_by_key(Revert::restored_setting_count)?))
         });
@@ -233,8 +235,8 @@ impl Reverts {
         self.barred.iter().map(|(key, reason)| (key.as_str(), reason))
     }
 
-    /// Returns the swarm as it was before the last deploy of the stack. Returns `None` unless the deploy in `diff`
-    /// reverts at least one service.
+    /// Approximates the swarm before the last deploy of the stack, by giving its recently updated services their
+    /// earlier specs. Returns `None` unless the deploy in `diff` reverts at least one service.
     pub fn swarm_before_last_deploy(&self, diff: &Diff, stack: &Stack) -> Option<DeployedState> {
         self.all().next()?;
 

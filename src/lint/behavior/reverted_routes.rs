@@ -9,7 +9,7 @@ impl Reverts {
     ///
     /// `all` are the changes of routes that the deploy of the stack named `stack` causes.
     pub fn excuse(&self, lost: &RouteChange, all: &[RouteChange], stack: &str) -> bool {
-        // The route must belong to a service of this stack that the deploy reverts.
+        // The deploy must revert the service of this stack that causes the loss.
         let Some(key) = lost.key_in(stack) else { return false };
         let Some(revert) = self.of(key) else { return false };
 
@@ -27,7 +27,7 @@ impl Reverts {
         }
 
         // A deploy that undoes only a part of a commit, as after a badly resolved conflict, may lose the route by
-        // accident. It is only excused if the route that the commit had replaced comes back.
+        // accident. It is only excused if the revert also brings back a route of the same service.
         let comes_back = |other: &RouteChange| {
             other.change == RouteEvent::Appears
                 && other.key_in(stack) == Some(key)

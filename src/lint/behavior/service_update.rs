@@ -62,7 +62,7 @@ impl<'a> ServiceUpdate<'a> {
     }
 
     /// Rebuilds the version of the service before the deploy from its old spec, so that it can be read like a service
-    /// of a stack file.
+    /// of a stack file. It has only the settings that [`service_of`] returns.
     ///
     /// A snapshot of a swarm stores possible secrets as hashes. Those that match a value of the new spec get that value
     /// back.
@@ -71,8 +71,8 @@ impl<'a> ServiceUpdate<'a> {
         let mut fields = self.change.fields.iter();
         let ports_change =
             fields.any(|it| it.path.contains("Ports") && it.outcome != Outcome::Unknown);
-        // A spec omits a port with an unknown variable, such as `${PORT}:80`. Unless the ports are known to change, the
-        // earlier version had it too.
+        // A port with an unknown published number may have no counterpart in the old spec. Unless the ports are known
+        // to change, assume that the earlier version had it too.
         if !ports_change {
             let is_omitted = |port: &&Port| {
                 let target = |port: &Port| port.target.as_ref().map(|target| target.value);

@@ -100,8 +100,8 @@ impl StandIns {
         }
 
         let keys = versions.first().map_or_default(|it| written_keys(stack, it));
-        // A stand-in that our own messages contain is ambiguous, and isn't replaced in them. For example, the stand-in
-        // for `%PASSWORD%` is a part of `POSTGRES_PASSWORD_FILE`.
+        // A stand-in that our own messages contain is ambiguous, and isn't replaced in them. For example, a parsed file
+        // has `_PASSWORD_` for `%PASSWORD%`, which is a part of `POSTGRES_PASSWORD_FILE`.
         let ambiguous_keys =
             keys.iter().map(|(key, _)| *key).filter(|it| vocabulary.contains(&format!("`{it}`")));
         let ambiguous_marks =

@@ -70,11 +70,11 @@ fn is_named_by_command(target: &str, service: &Service, program: &Program) -> bo
             return is_data && is_config && !word.starts_with('/');
         };
 
-        // The word has a path in the mount. The text before it, such as an option, says what the file is for. A
-        // previous word with a slash is another path, not an option.
+        // Assume that the word has a path in the mount. The text before it, such as an option, says what the file is
+        // for. A previous word with a slash is another path, not an option.
         let option = words[..index].last().filter(|it| !it.contains('/')).unwrap_or(&"");
         let before = format!("{option} {prefix}").to_ascii_lowercase();
-        // A secret after `--keyFile` or `$(cat` holds a credential and no settings, unless its name says otherwise.
+        // Assume that a secret after `--keyFile` or `$(cat` holds no settings, unless its name has `conf`.
         let is_credential = target.starts_with("/run/secrets/")
             && !target.contains("conf")
             && CREDENTIAL_READERS.iter().any(|it| before.contains(it));

@@ -38,7 +38,7 @@ impl PortUse {
     pub(crate) fn of_call(call: &ServiceCall, caller: &Service, stack: &Stack) -> Option<Self> {
         let port = call.port.map(u32::from).or_else(|| {
             // `http://web` means port 80. But `http://web:$PORT` gives a call without a port too, so the scheme's
-            // default only applies if the caller has `web:` nowhere.
+            // default only applies if `web:` is not in the caller's variables or command, or in the call's file.
             let values = caller.environment.iter().flat_map(|it| &it.value);
             let texts = values.chain(command_line(caller)).map(|it| &it.value);
             let file =

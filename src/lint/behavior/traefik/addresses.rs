@@ -14,7 +14,7 @@ fn by_address(routes: &[Route]) -> Addresses<'_> {
     for route in routes {
         let (host, path) =
             route.address.split_at(route.address.find('/').unwrap_or(route.address.len()));
-        // A variable can have another value in each stack, so `${HOST}` becomes `${shop:HOST}` in the key.
+        // A variable can have another value in each stack, so the host `${HOST}` becomes `${shop:host}` in the key.
         let stack = route.owner.as_ref().map_or("", |it| &it.stack);
         let host = host.replace("${", &format!("${{{stack}:"));
         all.entry(host.to_ascii_lowercase() + path).or_default().push(route);
@@ -217,7 +217,7 @@ fn add_bypassed_logins<'a>(
     further: impl Iterator<Item = &'a Route>,
     changes: &mut Vec<RouteChange>,
 ) {
-    // The weakest login among the old routes of each service. A redirection to HTTPS never reaches the service.
+    // The weakest login among the old routes of each service. Assume that a redirection doesn't reach the service.
     let mut logins: BTreeMap<&str, Presence> = BTreeMap::new();
     for route in before.iter().filter(|it| !it.is_redirection) {
         // Don't assume a login just because a variable stands for one of the middlewares.

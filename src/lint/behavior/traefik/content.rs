@@ -151,8 +151,8 @@ impl<'a> ContainerFiles<'a> {
             let source = mount.source_of(&directory);
             let names = source.map_or_default(|it| self.disk.file_names(Path::new(&it)));
 
-            // If the repository has no such file or subdirectory for a mount, something else must fill it, such as the
-            // deploy.
+            // If the source of one of the `tops` has neither such a file nor a subdirectory, assume that something else
+            // fills it, such as the deploy.
             let may_have_routes = names.iter().any(|it| has_known_ending(it) || it.ends_with('/'));
             listing.is_open |= tops.contains(&directory) && !may_have_routes;
 
@@ -278,7 +278,7 @@ impl Reader<'_> {
             it.value != TraefikValue::Null && TraefikKey::options().child(&it.name).is_some()
         };
         let is_scalar = !matches!(value, TraefikValue::None | TraefikValue::Null);
-        // The items of a list are children named `[0]`, `[1]` and so on.
+        // The items of a list of sections are children named `[0]`, `[1]` and so on. A list of scalars is a value.
         let is_list = children.iter().any(|it| it.is("[0]"));
 
         let (offset, problem, help) = if let Some(offset) = parsed.error {

@@ -47,7 +47,8 @@ pub(super) struct Decoder {
 /// Checks a `tree` of Traefik's options, labels or routes against the table of valid keys for this `version`. The
 /// result has the faults.
 ///
-/// Also links each node to its row in that table, and removes what has no effect, such as the section of `--api=false`.
+/// Also links each valid key to its row in that table, and removes what has no effect, such as the section of
+/// `--api=false`.
 pub(super) fn decode(
     tree: &mut TraefikNode,
     input: TraefikTreeKind,
@@ -130,7 +131,7 @@ impl Decoder {
     }
 
     /// Checks the children of `node` against the keys that Traefik allows below `key`, and records a fault for each
-    /// that it doesn't. Removes the children that have no effect or can't be judged.
+    /// that it doesn't. Removes the children that have no effect, or whose key a variable hides.
     fn children(&mut self, node: &mut TraefikNode, key: &'static TraefikKey) {
         // `*` means that the user names the children, as below `routers`.
         let has_user_chosen_names = key.names == ["*"];

@@ -59,13 +59,13 @@ impl DisabledRoutes {
     /// Returns the faults in this table that can explain why a `route` is not served. The route may come from the table
     /// before a change.
     ///
-    /// `are_edited` says that the change edits the labels behind the route. That explains a loss better than a setting
-    /// of the proxy does, so the faults of such settings are left out.
+    /// `are_edited` says that the change edits a service that is involved in the route or its address. That explains a
+    /// loss better than a setting of the proxy does, so the faults of such settings are left out.
     pub(super) fn faults_of(&self, route: &Route, are_edited: bool) -> BTreeSet<RouteFault> {
         let router = DisabledScope::Router(route.owner.clone(), route.router.clone());
         let mut scopes = vec![DisabledScope::Address(route.address.clone())];
-        // Every router of the table has an entry. If this one is gone, as after a rename, use the faults of the service
-        // that had its labels, the `owner`.
+        // A router is recorded even without faults. If this one is gone, as after a rename, use the faults of the
+        // service that had its labels, the `owner`.
         if self.0.contains_key(&router) {
             scopes.push(router);
         } else {

@@ -152,8 +152,8 @@ impl RawOptions {
         0
     }
 
-    /// Handles a `word` of Traefik's command that has no dashes, such as `api.insecure=true`. Traefik ignores it and
-    /// the words `after` it, which is a fault if that loses an option.
+    /// Handles a `word` of Traefik's command that is no flag, such as `api.insecure=true`. Traefik ignores it and the
+    /// words `after` it, which is a fault if that loses an option.
     ///
     /// Returns how many of the later words are to be skipped.
     fn read_stray_word(
@@ -232,8 +232,8 @@ impl RawOptions {
                 let name_at = TraefikLocation::at(variable.name.place);
                 written.set(&option_path(name), &name_at, value, &TraefikLocation::at(value.place));
             } else {
-                // The name is in mixed case, or the variable has no value and takes one from the shell. If it names a
-                // section, it may still set an option.
+                // A variable that names a section may still set an option: its name is in mixed case, or it has no
+                // value and takes one from the shell.
                 let first = name.split('_').next().unwrap_or(name);
                 written.is_open |= TraefikKey::options().child(first).is_some();
             }

@@ -16,7 +16,8 @@ use crate::behavior::traefik::labels::{
 use crate::behavior::traefik::select::ProviderSelection;
 use crate::behavior::traefik::view::{ProviderEntry, ProxyView, TraefikDefinition};
 
-/// Returns the fault of a Swarm service that Traefik drops because no label sets its port. `entry` has its labels.
+/// Returns the fault of a Swarm service that Traefik drops because no label sets its port, or because a `url` conflicts
+/// with `port` or `scheme`. `entry` has its labels.
 pub(super) fn check_ports(
     entry: &ProviderEntry,
     version: ReleaseRange,
@@ -169,8 +170,8 @@ fn port_help(
 
 /// Returns the fault of a replicated service whose container labels define a router, but no Traefik service.
 ///
-/// Traefik then creates a service for each container, under the name of that container. The replicas therefore define
-/// the same router with different services, and Traefik discards it.
+/// Traefik then creates a service for each container, under the name of that container. Replicas on its node therefore
+/// define the same router with different services, and Traefik discards it.
 pub(super) fn check_replicas(entry: &ProviderEntry, stack: &Stack) -> Option<TraefikFault> {
     let labels = &entry.labels;
     let service = stack.service(&entry.service)?;

@@ -201,8 +201,8 @@ fn may_read(view: &ProxyView, service: &str) -> bool {
 
 /// Sets `is_repeat` on each fault that has the same cause as an earlier one, so that the cause is reported once.
 ///
-/// Examples are many routers that name one missing entry point, and the conflicts of a service whose labels were copied
-/// from another stack.
+/// Two causes are recognized: a missing entry point that many routers name, and the conflicts of one service with
+/// another stack, as when its labels were copied from there.
 fn with_repeats_marked(mut faults: Vec<TraefikFault>) -> Vec<TraefikFault> {
     // Put the faults that certainly disable routers first, so that one of those is reported.
     faults.sort_by_key(|it| !it.is_outage());

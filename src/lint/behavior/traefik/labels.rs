@@ -179,8 +179,8 @@ impl TraefikLabels {
         let written = written(&other.service.service);
         let read = || Arc::new(Self::read(written, version));
         match neighbors.labels() {
-            // A neighbor that is a copy of the checked stack with other variables is given to us without its labels,
-            // but at the same position. So empty labels aren't cached, where they would hide the real ones.
+            // A neighbor that is a copy of the checked stack with other variables loses its labels, but keeps its
+            // position. Empty labels aren't cached, so that they can't hide the real ones.
             Some(shared) if !written.is_empty() => {
                 let known = shared.get_or_init(ByService::default);
                 let mut known = known.lock().unwrap_or_else(PoisonError::into_inner);
@@ -202,8 +202,8 @@ impl TraefikLabels {
         }
 
         own.check_ignored();
-        // Record whether a label is misspelled, so that the key it was meant to set is not also reported as missing.
-        // This comes before the check for labels of version 1, which are no misspellings.
+        // Record whether a label has a wrong key, so that the key it was meant to set is not also reported as missing.
+        // This comes before the check for labels of version 1, which must not count.
         own.has_wrong_key = own
             .faults
             .iter()

@@ -15,7 +15,7 @@ use crate::behavior::traefik::{
     ProxyView, TraefikDefinition, TraefikNode, TraefikProxy, labels, tables,
 };
 
-/// Records in `links` which services each Traefik reads, and which services each of its routes needs.
+/// Records in `links` which services each Traefik may read, and which services each of its routes needs.
 ///
 /// `stacks` has the name of each stack with the cache that holds its proxies. `specs` are all services of the swarm.
 pub(crate) fn add<'a>(
@@ -102,8 +102,8 @@ fn route(view: &ProxyView, router: TraefikDefinition, proxy: &str) -> RouteLinks
     for TraefikDefinition { object, entry } in
         parts.known.iter().filter(|it| it.object.node.has("loadbalancer"))
     {
-        // A load balancer in labels leads to the Swarm service that has them. One in a file lists its servers, each
-        // with a `url` for HTTP, or an `address` for TCP and UDP.
+        // Assume that a load balancer in labels leads to the Swarm service that has them. One in a file lists its
+        // servers, each with a `url` for HTTP, or an `address` for TCP and UDP.
         backends.extend(entry.map(|it| it.service.clone()));
         let servers = object.node.below("loadbalancer.servers").iter();
         backends.extend(

@@ -86,8 +86,8 @@ fn may_be_default(node: &TraefikNode) -> bool {
     })
 }
 
-/// Whether two Swarm services that both define the Traefik service `name` run different programs, so that balancing
-/// requests between them is a mistake.
+/// Whether two Swarm services that both define the Traefik service `name` seem to run different programs, so that
+/// balancing requests between them is a mistake.
 ///
 /// Two versions of one program, such as `web-blue` and `web-green`, can share it on purpose.
 fn are_different_programs(one: &ProviderEntry, other: &ProviderEntry, name: &str) -> bool {
@@ -100,7 +100,7 @@ fn are_different_programs(one: &ProviderEntry, other: &ProviderEntry, name: &str
     };
     let own = routers(one);
     let others = routers(other);
-    // Versions are in the same stack, and don't each have routers of their own.
+    // Assume that versions are in the same stack, and share a router unless one of them has none.
     let shares_routers =
         own.is_empty() || others.is_empty() || own.iter().any(|it| others.contains(it));
     let are_versions = one.stack == other.stack && shares_routers;

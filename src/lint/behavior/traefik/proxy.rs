@@ -209,8 +209,8 @@ impl TraefikProxy {
         self.faults.push(fault.help(help));
     }
 
-    /// Reports that Traefik ignores the `flags` of its command, because it reads a file of options. `reason` ends the
-    /// message, and names that file.
+    /// Reports that Traefik ignores the `flags` of its command because it reads a file of options, and reports those
+    /// that stop it even so. `reason` ends the first message, and names that file.
     fn report_ignored_flags(&mut self, flags: RawOptions, reason: &str) {
         if let Some(first) = flags.tree.children.first() {
             let message = format!("Traefik ignores the options in its command {reason}");

@@ -145,8 +145,8 @@ impl ProxyView {
         })
     }
 
-    /// Collects all that a router or a middleware uses, directly or through others, such as its service and the members
-    /// of a `chain`. A router also uses the middlewares of its entry points.
+    /// Collects what a router or a middleware uses, directly or through others, such as its service and the members of
+    /// a `chain`. An HTTP router also uses the middlewares of its entry points.
     pub fn parts<'v>(&'v self, start: TraefikDefinition<'v>) -> UsedDefinitions<'v> {
         let mut parts = UsedDefinitions { known: vec![start], ..UsedDefinitions::default() };
         let mut next = 0;
@@ -162,7 +162,7 @@ impl ProxyView {
                 let TraefikReference { section, name, .. } = reference;
                 match self.find(user.object.protocol, section, name, is_in_file).next() {
                     Some(it) if seen.insert(it.id()) => parts.known.push(it),
-                    // A definition can be used twice. It is only a cycle if that leads back to the start.
+                    // A definition can be used twice. `is_cycle` only records a use that leads back to the start.
                     Some(it) => parts.is_cycle |= it.id() == start.id(),
                     None => parts.unknown.push(reference),
                 }

@@ -190,8 +190,8 @@ impl ProxyView {
     ) -> Vec<TraefikFault> {
         // A report names a conflict only once, but here both of its sides need the fault.
         let is_report = false;
-        // Labels can have faults of their own. One that drops them all affects each of their definitions. Any other may
-        // explain a lost route, but must not disable this router as a certain outage would.
+        // Labels can have faults of their own. One that drops them all affects each of their definitions. Any other is
+        // kept to explain a lost route, unless it is a certain outage, which would disable this router.
         let may_affect_part =
             |it: &&TraefikFault| it.effect == FaultEffect::DropsService || !it.is_outage();
 
@@ -355,8 +355,8 @@ impl ProxyView {
     /// Returns the Swarm service that gets the requests of a `router`, whose Traefik service is called `service`. For a
     /// built-in one such as `api@internal`, that is the proxy.
     ///
-    /// Returns `None` if a file or another provider defines the Traefik service. `stack_name` is that of the checked
-    /// stack.
+    /// Returns `None` if no such service is known, as when a file or another provider defines the Traefik service.
+    /// `stack_name` is that of the checked stack.
     fn target_of(
         &self,
         router: TraefikDefinition,
@@ -437,8 +437,8 @@ pub fn of_spec(spec: &ServiceSpec) -> Vec<Route> {
     RoutingTable::new(&[], &[member], "", &Stack::default()).routes
 }
 
-/// Returns the routes that a Traefik `service` serves only on this `port` of its container, and that would be lost if
-/// the port weren't published. The routes of other stacks count too.
+/// Returns the routes that a Traefik `service` serves only on this `port` of its container, or none for 8080. The
+/// routes of other stacks count too.
 pub(crate) fn on_port(service: &Named<Service>, port: u32, stack: &Stack) -> Vec<Route> {
     /// The port of Traefik's own entry point, which routers do not use by default.
     const DASHBOARD: u32 = 8080;
