@@ -52,8 +52,8 @@ pub(crate) struct UnmountedPath<'a> {
 }
 
 impl<'a> UnmountedPath<'a> {
-    /// Returns the variables and options of a service whose path was on a mount before an `update`, and is on none
-    /// after it. For example, `DATA_DIR=/data` stays while its volume moves to `/srv/data`.
+    /// Returns the variables and options of a service whose path needs a mount, was on one before an `update`, and is
+    /// on none after it. For example, `DATA_DIR=/data` stays while its volume moves to `/srv/data`.
     pub(crate) fn all(update: ServiceUpdate<'a>, stack: &Stack) -> Vec<Self> {
         // An unchanged service loses no mount, and another image may contain the files itself.
         if !update.is_edited() || update.replaces_image() {
@@ -99,8 +99,8 @@ fn path_settings(mut settings: Vec<ProgramSetting>) -> Vec<ProgramSetting> {
     settings
 }
 
-/// Whether the path in a `setting` needs a mount to work. Logs, caches and temporary files don't, and neither do system
-/// directories such as `/proc`. Secrets have rules of their own.
+/// Whether the path in a `setting` needs a mount to work. Plain logs, caches and temporary files don't, and neither do
+/// system directories such as `/proc`. Secrets have rules of their own.
 fn needs_mount(setting: &ProgramSetting, service: &Service) -> bool {
     let words = name_words(&setting.name);
     // Whether the setting's name has one of these words. An ending such as that of `TMPDIR` is ignored.

@@ -36,9 +36,9 @@ impl RouteChange {
     }
 
     /// Hides the possible secrets of a running swarm in this change, by applying `mask` to the route's rule and to the
-    /// path of its address. The host stays readable.
+    /// path of its address. The host of the address stays readable.
     pub fn mask_running_values(&mut self, mask: impl Fn(&str) -> String) {
-        // Unless the route is new, its address comes from the swarm. `public_name` cuts off a path that may be a token.
+        // Unless it is new, the address may come from the swarm. `public_name` cuts off a path that may be a token.
         if self.change != RouteEvent::Appears && public_name(&self.route) != self.route.address {
             self.address = public_name(&self.route);
         }
@@ -190,7 +190,7 @@ pub fn between<'a>(
     comparison.drop_strangers();
 
     let mut changes = addresses::compare(&comparison.before.routes, &comparison.after.routes);
-    // Find the cause of each change, and drop those whose route has only moved to files that we can't read.
+    // Find the cause of each change, and drop the losses whose route may just have gone out of our sight.
     changes.retain_mut(|change| comparison.explain(change));
     comparison.add_closed_ports(&mut changes);
 
@@ -292,7 +292,7 @@ impl<'s, 'a> Comparison<'s, 'a> {
             return true;
         }
 
-        // If none of the route's services was edited, the loss may only come from a part of the proxy's configuration
+        // If none of the route's services was edited, what seems lost may be in a part of the proxy's configuration
         // that we can't read. That can affect a route that uses it (`uses_file`), or one whose loss is uncertain
         // anyway.
         let may_depend_on_proxy = *uses_file || !change.certain;

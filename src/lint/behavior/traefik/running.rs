@@ -28,8 +28,8 @@ pub(super) type ConfigReader<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
 
 /// Returns the Traefik proxies of a stack as they run before the deploy in `diff`.
 ///
-/// Their images, arguments, variables and configs come from the swarm. It doesn't have the files on the nodes, so a
-/// proxy gets the mounted files that the stack file gives it.
+/// Their images and arguments come from the swarm, and so do their variables and configs if those can be compared. The
+/// swarm doesn't have the files on the nodes, so a proxy gets the mounted files that the stack file gives it.
 pub(super) fn proxies(
     diff: &Diff,
     stack: &Stack,
@@ -66,7 +66,7 @@ pub(super) fn proxies(
 /// Reads a Traefik from its running `spec` alone, as for one that another repository deploys. `configs` returns the
 /// content of a config in the `swarm`.
 ///
-/// Returns `None` if it mounts its file of options from the nodes, because the swarm doesn't have that content.
+/// Returns `None` if it mounts a file of options such as `traefik.yml`, because the swarm doesn't have that content.
 pub(super) fn proxy_of_spec(
     spec: &ServiceSpec,
     swarm: &DeployedState,
@@ -109,8 +109,8 @@ struct RunningFiles<'a> {
 }
 
 impl RunningFiles<'_> {
-    /// Gives a `service` from the stack file the configs of its `running` spec, so that Traefik's files are read as
-    /// they are before the deploy. `read` returns the content of a config in the swarm.
+    /// Gives a `service` the configs of its `running` spec, so that Traefik's files are read as they are before the
+    /// deploy. `read` returns the content of a config in the swarm.
     fn mount_configs(
         &mut self,
         service: &mut Service,
@@ -132,8 +132,7 @@ impl RunningFiles<'_> {
         });
 
         for (target, name) in targets {
-            // Use the running content only if the new file can be read too. Otherwise, all its routes would seem to
-            // change.
+            // Skip the running content if the new file can't be read, because all its routes would seem to change.
             let Some(content) = read(name).filter(|_| !self.is_unread(&target, service)) else {
                 continue;
             };

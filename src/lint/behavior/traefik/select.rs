@@ -29,7 +29,7 @@ impl ProviderSelection {
     /// Decides whether the Traefik of a `view` reads a service, from `traefik.enable` and the provider's `constraints`.
     /// `written` has all labels of the service, because a constraint can ask for any.
     pub(super) fn of(labels: &TraefikLabels, written: &[Named<Text>], view: &ProxyView) -> Self {
-        // Traefik can't decode `no` or `off` as a boolean, and so drops the service. That is what the user wants.
+        // Traefik can't decode `no` or `off` as a boolean, and so drops the service. Assume that the user wants that.
         let says_no = |label: &TraefikNode| matches!(label.written(), "no" | "off");
         if labels.is_off() || labels.tree.child("enable").is_some_and(says_no) {
             return Self::Off;

@@ -76,9 +76,9 @@ impl<'a> Router<'a> {
     fn covers(&self, other: &Self) -> bool {
         let own = self.definition.object;
         let others = other.definition.object;
-        // Only routers of different Swarm services are compared. Two with the same name are a conflict of their own.
+        // Only routers of different Swarm services are compared. `merge::check` compares two with the same name.
         let is_separate = !std::ptr::eq(self.entry, other.entry) && own.name() != others.name();
-        // A router with TLS gets only HTTPS requests, and one without it only plain HTTP.
+        // A router with `tls` gets only HTTPS requests. Assume that one without it gets only plain HTTP.
         let has_same_tls = || own.node.has("tls") == others.node.has("tls");
         // An empty list means the proxy's default entry points, so it can only be compared with another empty one.
         let covers_entry_points = || {
@@ -100,7 +100,7 @@ impl<'a> Router<'a> {
 }
 
 /// Finds the routers of the checked stack that take or lose requests by mistake: one whose requests all go to another
-/// router, one whose login another router bypasses, and a TCP router that also takes port 80.
+/// router, one whose login or address filter another router bypasses, and a TCP router that also takes port 80.
 pub(super) fn check(view: &ProxyView, stack: &Stack) -> Vec<TraefikFault> {
     let routers: Vec<_> = view.routers().filter_map(|it| Router::of(it, stack)).collect();
     let mut by_host: FxHashMap<&str, Vec<usize>> = FxHashMap::default();
@@ -165,7 +165,7 @@ fn same_rule(own: &Router, other: &Router, is_second: bool) -> Option<TraefikFau
 
 /// Returns the fault of the router `own`, whose requests all go to an `other` with a higher priority.
 fn outranked(own: &Router, other: &Router) -> Option<TraefikFault> {
-    // Equal rules with an explicit priority are deliberate: one router is the fallback of the other.
+    // Assume that equal rules with an explicit priority are deliberate: one router is the fallback of the other.
     if own.requests == other.requests && own.priority.or(other.priority).is_some() {
         return None;
     }

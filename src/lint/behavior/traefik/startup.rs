@@ -30,7 +30,7 @@ pub struct ListenAddress<'a> {
 
 impl<'a> ListenAddress<'a> {
     /// Parses the address of an entry point, such as `:443` or `[::1]:53/udp`. Only the colon is required. Returns
-    /// `None` if Traefik can't listen on it.
+    /// `None` if it is malformed.
     pub(super) fn parse(text: &'a str) -> Option<Self> {
         let (address, protocol) = text.split_once('/').unwrap_or((text, "tcp"));
         let is_udp = protocol.eq_ignore_ascii_case("udp");
@@ -244,7 +244,7 @@ fn check_providers(proxy: &TraefikProxy, faults: &mut Vec<TraefikFault>) {
 
         // With `--providers.docker=true`, or a section in a file, the option may really be meant for containers.
         let wants_containers = docker.text().is_some() || docker.name_at.file().is_some();
-        // A missing `exposedByDefault` is a fault even then, because it exposes the swarm's services.
+        // That doesn't soften the fault of a missing `exposedByDefault`, which exposes the swarm's services.
         let may_be_intended = wants_containers && name != "exposedByDefault";
         let message =
             format!("`providers.docker.{name}` does not apply to the services of the swarm");

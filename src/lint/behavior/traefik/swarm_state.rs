@@ -166,7 +166,7 @@ impl<'a> RoutingState<'a> {
     /// `self`, the state after it. `earlier` has the proxies that the stack had before.
     ///
     /// It also corrects `self`, which was built from files. The deploy leaves other stacks alone, so if `diff` has a
-    /// real swarm, both states get their services as they run there.
+    /// real swarm, both states get the running versions of their services.
     pub fn before(&mut self, diff: &Diff, earlier: &DerivedCache) -> Self {
         // With a real swarm, a service of another stack counts as absent unless the next loop finds it running.
         for service in self.services.values_mut().filter(|it| !it.is_own) {
@@ -249,7 +249,7 @@ impl<'a> RoutingState<'a> {
 
         for seen in &self.proxies {
             table.disabled.add_proxy(&self.id_of(seen), &seen.proxy);
-            // The table lacks the proxies that read no labels. Those in this swarm still serve their files' routes.
+            // The table lacks the proxies that read no `deploy.labels`. Those in this swarm still serve their files.
             if seen.is_certainly_in_swarm && !seen.proxy.may_read_services() {
                 table.add(
                     &ProxyView::new(Some(seen.clone()), &[], self.stack),

@@ -133,7 +133,7 @@ pub fn unread_parts(stack: &Stack) -> usize {
     proxies(&stack.context.routing, stack).iter().map(|it| count(&it.proxy)).sum()
 }
 
-/// Returns all faults in the Traefik labels of a stack, and in the options and files of its proxies.
+/// Returns the faults in the Traefik labels of a stack, and in the options and files of its proxies.
 pub(crate) fn faults(stack: &Stack) -> &[TraefikFault] {
     let kept = Kept::of(stack);
     kept.faults.get_or_init(|| {
@@ -164,7 +164,7 @@ pub(crate) fn labels_of<'s>(
 }
 
 /// Returns the options with which a service's program starts, such as `api.insecure=true`. Each is in lowercase, and
-/// comes with the text that sets it.
+/// comes with the flag that sets it. That text is empty for an option from a file or a variable.
 ///
 /// For Traefik 2 and 3, they can come from a file, flags or variables. For other programs, they are the flags.
 pub(crate) fn effective_startup_options(

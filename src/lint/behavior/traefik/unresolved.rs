@@ -28,8 +28,8 @@ pub(super) struct ReferenceChecker<'a> {
 }
 
 impl ReferenceChecker<'_> {
-    /// Returns a fault for each name below `root` that refers to nothing, such as a misspelled middleware, entry point
-    /// or certificate resolver.
+    /// Returns the faults of the names below `root` that seem to refer to nothing, such as a misspelled middleware,
+    /// entry point or certificate resolver.
     pub(super) fn check(&self, root: &TraefikNode) -> Vec<TraefikFault> {
         let mut faults: Vec<_> =
             references(root).into_iter().filter_map(|it| self.check_reference(it)).collect();
@@ -266,7 +266,8 @@ impl ReferenceChecker<'_> {
         // Traefik 2 has no Swarm provider, whatever its options are.
         let is_impossible = provider == "swarm" && proxy.version.major() == Some(2);
         // A suffix can differ from the name of its option: `providers.plugin` gives `@plugin-NAME`, and
-        // `providers.kubernetesIngress` gives `@kubernetes`. So a prefix is enough, and Kubernetes may provide any.
+        // `providers.kubernetesIngress` gives `@kubernetes`. So a prefix is enough, and a Kubernetes provider is taken
+        // to match any suffix.
         let may_provide = |option: &TraefikNode| {
             let name = option.name.to_ascii_lowercase();
             provider.starts_with(&name) || name.starts_with("kubernetes")
@@ -381,7 +382,7 @@ impl ReferenceChecker<'_> {
     ) -> Option<TraefikFault> {
         let meant = self.meant_in_labels(section, name);
         // With no Traefik in sight, most stacks of the swarm are probably in other repositories. Container labels can
-        // also come from containers outside any stack. In both cases, only a probable typo is reported.
+        // also come from containers outside any stack. In both cases, report only if another name was probably meant.
         let sees_swarm = self.view.proxy().is_some() && self.view.level == LabelLevel::Service;
         if !sees_swarm && meant.is_none() {
             return None;
@@ -418,8 +419,8 @@ impl ReferenceChecker<'_> {
 
         let neighbors = self.stack.neighborhood();
         let defines = || CrossStackLink::Defines(section, name.to_owned());
-        // *Neighbors* are the other stacks in this swarm. A view of service labels already has their definitions, but
-        // a view of container labels doesn't.
+        // *Neighbors* are the other stacks in this swarm. A view that reads service labels already has the definitions
+        // that it needs from them, but a view of container labels doesn't.
         if self.view.level == LabelLevel::Container
             && neighbors.services(OfContainer(defines())).next().is_some()
         {

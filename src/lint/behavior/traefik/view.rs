@@ -224,7 +224,7 @@ fn stack_and_service(other: IndexedService<'_>) -> (&str, &str) {
 
 impl ProxyView {
     /// Builds what the Traefik `seen` makes of the services in `members` and of its own files. `seen` is `None` if no
-    /// Traefik is in sight.
+    /// Traefik in sight reads the labels of services, or too many do.
     pub(super) fn new(
         seen: Option<VisibleProxy>,
         members: &[LabeledService],
@@ -252,9 +252,9 @@ impl ProxyView {
             self.entries.iter().flat_map(|it| CrossStackLink::of(&it.labels)).collect();
         let Some(proxy) = self.proxy() else { return links };
 
-        // The middlewares of an entry point apply to every router on it, whichever stack runs the proxy.
+        // The middlewares of an entry point apply to every HTTP router on it, whichever stack runs the proxy.
         links.extend(proxy.options.child("entrypoints").into_iter().flat_map(CrossStackLink::uses));
-        // The proxy's files are only checked in the stack that runs it. Their definitions have no `entry`.
+        // Only the stack that runs the proxy reports the faults of its files. Their definitions have no `entry`.
         if self.has_own_proxy() {
             links.extend(proxy.routes.iter().flat_map(CrossStackLink::uses));
             for TraefikDefinition { object, .. } in
@@ -266,11 +266,11 @@ impl ProxyView {
         links
     }
 
-    /// Adds the services of other stacks that share a name or a host with this view, and in turn those whose
-    /// definitions they use. The `members` are in the view already.
+    /// Adds services of other stacks that share a name or a host with this view, a few for each, and in turn those
+    /// whose definitions they use. The `members` are in the view already.
     ///
-    /// For example, if a router uses the middleware `auth`, the *counterpart* of that link is a service that defines
-    /// `auth`.
+    /// For example, if a router uses the middleware `auth`, the *counterpart* of that link finds the services that
+    /// define `auth`.
     fn add_linked_neighbors(&mut self, members: &[LabeledService], stack: &Stack) {
         let mut links = self.links();
         let mut taken: FxHashSet<_> =

@@ -113,7 +113,7 @@ impl ComposeConverter<'_, '_> {
         Ok(())
     }
 
-    /// Adds the `lines` that Docker's env files can't express to a service's `environment`.
+    /// Adds the `lines` that Docker's env files can't express to a service's `environment`, unless it has their names.
     ///
     /// If that puts a password into the stack file, `has_password` is set, so that the file is written as private.
     /// `known` has the variables of the service's env files, whose values may have been inlined into the lines.

@@ -41,8 +41,8 @@ impl ComposeConverter<'_, '_> {
         )
     }
 
-    /// Adds a note for each directory in which a service's image keeps data, but where the service mounts nothing. Each
-    /// new task would start without that data.
+    /// Adds a note for each directory in which a service's image keeps lasting data, but where the service mounts
+    /// nothing. Each new task would start without that data.
     ///
     /// `built` has the `FROM` and the `VOLUME` paths of the service's Dockerfile. Other paths come from our table of
     /// well-known images.

@@ -143,8 +143,8 @@ impl ComposeConverter<'_, '_> {
         // Docker refuses a key such as `8080` unless it is in quotes.
         entry.key.is_text = true;
 
-        // Only a *record*, a mapping with fixed keys such as `deploy`, can have a key that Docker rejects. In `labels`,
-        // the user chooses them. Some records also allow any other key (`is_open`), or `x-` extensions.
+        // A key can only be unknown in a *record*, a mapping with fixed keys such as `deploy`. In `labels`, the user
+        // chooses them. Some records also allow any other key (`is_open`), or `x-` extensions.
         let record =
             shapes.iter().find_map(|it| if let Shape::Record(it) = it { Some(*it) } else { None });
         let is_unknown = record.is_some_and(|record| {
@@ -197,7 +197,7 @@ impl ComposeConverter<'_, '_> {
                 self.note(ConversionNoteKind::Decision, key, span, "", (&message, choices));
                 Ok(false)
             }
-            // Compose would refuse this key too.
+            // Assume that Compose would refuse this key too.
             None if is_unknown && !name.starts_with("x-") => {
                 let message = format!("neither Compose nor Docker has the key `{name}` here");
                 Err(InvalidProject::at(entry.key.span, message))

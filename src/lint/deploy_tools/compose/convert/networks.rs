@@ -257,8 +257,8 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
-    /// Rewrites the forms of `extra_hosts` that only Compose accepts: a list of addresses for one host, and
-    /// `db=10.0.0.5` for `db:10.0.0.5`. It also asks the user to review `host-gateway`, which depends on the Engine.
+    /// Gives each address of a host in `extra_hosts` its own item, and writes `db=10.0.0.5` as `db:10.0.0.5`. It also
+    /// asks the user to review `host-gateway`, which depends on the Engine.
     fn extra_hosts(&mut self, service: &mut Node) {
         let Some(hosts) = tree::get_mut(service, &["extra_hosts"]) else { return };
         if tree::entries(hosts).iter().any(|it| it.node.as_list().is_some()) {
@@ -281,12 +281,12 @@ impl ComposeConverter<'_, '_> {
         });
     }
 
-    /// Translates the top-level `networks`, and adds a step that creates each external one in the swarm.
+    /// Translates the top-level `networks`, and adds steps that create external ones in the swarm.
     pub(super) fn networks(&mut self, root: &mut Node) {
         for entry in tree::get_mut(root, &["networks"]).into_iter().flat_map(tree::entries_mut) {
             self.enter(&["networks", &entry.key.text]);
             let network = &mut entry.node;
-            // An external network that Compose used is local, so a swarm can't use it. `host` is the exception.
+            // Assume that an external network that Compose used is local, so a swarm can't use it. `host` works.
             if self.is_external(network) && self.value(network.get("name")) != "host" {
                 self.note_decision_needed("external", entry.key.span, "", EXTERNAL);
                 let legacy_name = nodes::get(network, &["external", "name"]);

@@ -43,7 +43,7 @@ fn references<'n>(service: &'n Node, section: &str) -> Vec<(&'n str, Span)> {
 
 impl ComposeConverter<'_, '_> {
     /// Removes the networks, configs and secrets that only the services in `left_out` use, such as those of inactive
-    /// profiles. Docker would still create them, or fail because a file is missing.
+    /// profiles, and unused ones whose file is missing. Docker creates a config or secret even if no service uses it.
     pub(super) fn remove_orphans(&mut self, root: &mut Node, services: &Node, left_out: &[Entry]) {
         for section in ["networks", "configs", "secrets"] {
             let Some(objects) = tree::get_mut(root, &[section]) else { continue };
@@ -182,7 +182,7 @@ impl ComposeConverter<'_, '_> {
             let file = self.add_file(&object.key.text, self.expand(&text), word == "secret");
             nodes::set(&mut object.node, &["file"], nodes::text(file, span));
             self.note_translation("content", span, "`content` moves to a file");
-            // If the text has unset variables, the file gets their defaults, which the user must review.
+            // The file gets the defaults of unset variables, so the user must review a text with any variable.
             return (!names.is_empty()).then_some((span, WITH_DEFAULTS));
         }
 

@@ -84,7 +84,7 @@ impl ComposeConverter<'_, '_> {
 
 impl SetupStep {
     /// Returns the shell command for this step. `compose` is `docker compose` with the project's options, and
-    /// `with_variables` is a prefix that exports the variables of its env files.
+    /// `with_variables` is a prefix that exports the variables of its env files, if the stack needs any.
     fn command(&self, compose: &SuggestedCommand, with_variables: &str) -> String {
         match self {
             Self::Build => format!("{compose} build"),

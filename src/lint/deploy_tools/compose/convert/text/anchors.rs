@@ -45,7 +45,7 @@ impl<'n> Outcomes<'n> {
     ///
     /// Parts are identified by their spans, so all uses of one shared part end up in the same list.
     fn collect(&mut self, old: &Node, new: &'n Node) {
-        // The whole value comes through an alias, as in `logging: *logging`.
+        // The whole value comes through an alias or a merge key, as in `logging: *logging`.
         if old.place.via.is_some() {
             self.values.entry(old.span()).or_default().push(Some(new));
         }
@@ -102,7 +102,7 @@ impl<'n> Outcomes<'n> {
     fn derived(&self, mapping: &Node) -> Vec<Entry> {
         let users = tree::entries(mapping).iter().filter_map(|it| self.users.get(&it.key.span));
         let users: Vec<&Node> = users.flatten().copied().collect();
-        // A new entry has the span of the key that it was made from, which shows whether that is in this mapping.
+        // A new entry has the span of the text that it was made from, which shows whether that is in this mapping.
         let is_shared = |entry: &&Entry| {
             mapping.span().contains(entry.key.span)
                 && mapping.get(&entry.key.text).is_none()
