@@ -35,8 +35,8 @@ pub(super) fn load(_: &ToolLoader, sources: &mut Sources, input: &Input) -> Stac
     stack
 }
 
-/// Declares `dokploy-network` as external if a service uses it and the stack file doesn't declare it. Dokploy adds that
-/// declaration itself, so its absence is no error.
+/// Declares `dokploy-network` as external if a service uses it and the stack file doesn't declare it. Dokploy is
+/// assumed to add that declaration itself, so its absence is no error.
 fn declare_network(stack: &mut Stack) {
     if stack.networks.iter().any(|it| it.name.value == NETWORK) {
         return;

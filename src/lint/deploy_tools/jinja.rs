@@ -41,8 +41,9 @@ pub fn unread_parts(text: &str) -> Vec<&str> {
     parts
 }
 
-/// Whether a Jinja template has statements, and none of them adds or removes a key or a list item. That holds for
-/// `raw`, and for blocks that start and end in one value, as in `replicas: {% if large %}6{% else %}1{% endif %}`.
+/// Whether a Jinja template has statements, and none of them seems to add or remove a key or a list item. That is
+/// assumed for `raw`, and for an `if` or `for` that starts in a value and ends on the same line, as in
+/// `replicas: {% if large %}6{% else %}1{% endif %}`.
 pub fn is_structure_fixed(text: &str) -> bool {
     let mut statements = tags(text);
     // A tag without a keyword is a comment.
@@ -64,7 +65,7 @@ pub fn is_structure_fixed(text: &str) -> bool {
             "if" | "for" => open_blocks += 1,
             "endif" | "endfor" => open_blocks = open_blocks.saturating_sub(1),
             "elif" | "else" => {}
-            // Any other statement, such as `include`, could print anything.
+            // Other statements are not followed. Some, such as `include`, could print anything.
             _ => return false,
         }
     }

@@ -89,7 +89,7 @@ impl EnvLoadings {
         self.0.push(loading);
     }
 
-    /// Combines the env files that two paths through a deploy script load, such as the branches of an `if`.
+    /// Combines the env files that two paths to a deploy load, such as the branches of an `if`, or two deploy commands.
     ///
     /// A file that the repository lacks (`Absent`) and that only one path loads becomes optional if the script tests
     /// whether it exists, as in `[ -f .env ] && . .env`. Otherwise it becomes conditional.
@@ -97,7 +97,7 @@ impl EnvLoadings {
         let count_not_optional =
             |all: &Self| all.0.iter().filter(|it| it.need() != FileNeed::Optional).count();
         let own = std::mem::take(self);
-        // The path that loads more files decides their order.
+        // The path that loads more files decides their order. Optional ones don't count.
         let (fuller, rest) = if count_not_optional(other) > count_not_optional(&own) {
             (other, &own)
         } else {
@@ -105,8 +105,9 @@ impl EnvLoadings {
         };
         let only_in_rest: Vec<_> =
             rest.0.iter().filter(|it| fuller.counterpart(it).is_none()).collect();
-        // If one path loads `prod.env` and the other `test.env`, we can't tell which values the deploy gets. Without
-        // such a rival, a file of the repository (`Present`) counts as loaded even if only the fuller path loads it.
+        // If the repository has `prod.env` and `test.env` (`Present`), and each path loads one, we can't tell which
+        // values the deploy gets. Without such a rival, a `Present` file counts as loaded even if only the fuller path
+        // loads it.
         let has_rival_files = only_in_rest.iter().any(|it| matches!(it, EnvLoading::Present(_)));
 
         let of_fuller = fuller.0.iter().map(|it| (it, rest.counterpart(it)));

@@ -444,8 +444,8 @@ impl StackLoader for ToolLoader {
         let removal_without_wait = self.method.removal.as_ref().filter(|it| !it.waits);
         stack.tool.removed_just_before = removal_without_wait.map(|it| (it.path.clone(), it.line));
         stack.tool.lost_variables.clone_from(&self.method.lost_variables);
-        // `NeverSet` means that no step of the CI job sets a variable. Drop that claim if the settings or the options
-        // say that the deploy has it.
+        // `NeverSet` means that no step of the CI job sets a variable. Drop that claim if the environment has a value
+        // for it, or names it as set at deploy time.
         stack.tool.lost_variables.retain(|it| {
             let is_stated = input.environment.contains_key(&it.name)
                 || input.environment.given().names.contains(&it.name);

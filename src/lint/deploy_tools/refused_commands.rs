@@ -50,7 +50,8 @@ impl RefusedCommand {
         let mistake = refusal.word().and_then(|it| find(written, it, subcommand.end));
         let marked = mistake.unwrap_or(subcommand.clone());
 
-        // Start at `docker`, because an assignment or a wrapper before it can have a password.
+        // Start at the subcommand, or at a `docker` directly before it. An assignment or a wrapper further left can
+        // have a password.
         let before = &written[..subcommand.start];
         let start = before.trim_suffix("docker ").len();
         excerpt.push_str(&" ".repeat(written[..start].chars().count()));

@@ -127,8 +127,8 @@ impl Rendered {
 
     /// Appends the value of an action of a Go template, such as `{{ .Values.tag }}`. `rest` is the template after it.
     ///
-    /// If the action can't be evaluated, or the output is already too large, the result is marked as incomplete. A
-    /// variable then stands in for the value, so that the rules treat it as unknown.
+    /// If the action can't be evaluated, or the output is already too large, the result is marked as incomplete. Unless
+    /// the action is alone on its line, a variable then stands in for the value.
     fn print(&mut self, action: &str, values: &Node, rest: &str) {
         let value = evaluate(action, values).as_ref().and_then(tree::scalar_text);
         if self.text.len() < MAX_SIZE
@@ -139,7 +139,8 @@ impl Rendered {
         }
 
         self.is_complete = false;
-        // An action on a line of its own prints whole entries or nothing, so a variable can't stand in for it.
+        // Assume that an action on a line of its own prints whole entries or nothing, so a variable can't stand in for
+        // it.
         let starts_line =
             self.text.trim_end_matches(' ').chars().last().is_none_or(|it| it == '\n');
         let ends_line =

@@ -167,10 +167,10 @@ fn with_variables(
     is_name_unknown: bool,
 ) -> Environment {
     let mut added = project.variables.clone();
-    // Register the added variables, so that the secrets among them are masked in all output.
+    // Register the added variables, so that the filter on the command line's output masks the secrets among them.
     stream::add_stack("", &Environment::from(added.clone()), &Sources::default());
-    // `given` has the variables that only the deploy knows. If an env file that Git ignores is missing, it may set any,
-    // unless this is the machine that deploys (`is_strict`).
+    // `given` has the variables that only the deploy knows. If the `.env` of an included project is missing and Git
+    // ignores it, it may set any, unless this is the machine that deploys (`is_strict`).
     let mut given = DeployTimeVariables::clone(outer.given());
     given.others |= project.lacks_variables && !outer.unknown().is_strict;
     if is_name_unknown {
@@ -181,10 +181,10 @@ fn with_variables(
     outer.clone().with_defaults(&added).with(given)
 }
 
-/// Handles the parts of a Compose project that could not be read, such as a missing `include`.
+/// Handles the parts of a Compose project that could not be followed, such as a missing `include` or a cycle.
 ///
-/// If one of them may exist at the deploy, the stack is marked as only partly known. Otherwise, Compose certainly
-/// refuses the project, and the first reason is reported.
+/// If Compose may be able to follow one of them at the deploy, the stack is marked as only partly known. Otherwise, the
+/// first one is reported as a mistake for which Compose refuses the project.
 fn report_given_up(given_up: &[SkippedProjectPart], stack: &mut Stack) {
     if let Some(partial) = given_up.iter().find_map(|it| it.partial.clone()) {
         Arc::make_mut(&mut stack.unknown).partial.get_or_insert(partial);

@@ -243,7 +243,8 @@ impl<'a> ComposeConfigPrinter<'a> {
     }
 
     /// Records in the `stack` each setting that `docker compose config` prints in a form that Docker refuses, such as
-    /// `published: "8080"`. If one certainly reaches Docker, the stack also gets Docker's schema error.
+    /// `published: "8080"`, unless the pipeline repairs it. If one certainly reaches Docker, the stack also gets
+    /// Docker's schema error.
     pub(super) fn report(self, stack: &mut Stack) {
         for (form, span, path) in self.refused {
             // This is `None` if a filter in the user's command, such as `sed`, repairs the form.

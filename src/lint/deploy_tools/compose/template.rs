@@ -41,7 +41,8 @@ pub(in crate::deploy_tools) fn parse(text: &str) -> Option<Vec<InterpolationPart
     parse_nested(text, 0)
 }
 
-/// Splits text into literal parts and variables, as Compose does. Returns `None` for an invalid `${…}`.
+/// Splits text into literal parts and variables, as Compose does. Returns `None` for a `${…}` that is invalid or nested
+/// too deeply.
 ///
 /// `depth` is the number of variables around the text, such as 1 for the default in `${A:-${B}}`. It limits the
 /// recursion.

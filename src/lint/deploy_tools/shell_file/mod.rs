@@ -157,7 +157,7 @@ fn array_length(text: &str) -> Option<usize> {
     (array == "()" || array.contains([' ', '\n', '"', '\'', '$'])).then_some(array.len())
 }
 
-/// Returns how a shell misreads a line of an env file, or `None` if it reads the line as it is meant.
+/// Returns how a shell misreads the value in a line of an env file, or `None` if no mistake is recognized.
 ///
 /// `word` is what the shell assigns, and `after` is the rest of the line without its comment. For `TITLE=My shop`, they
 /// are `My` and ` shop`.
@@ -174,8 +174,8 @@ fn misreading(word: &str, after: &str) -> Option<Misreading> {
         // `A=1; export A` is intended, but in `A=a;b` or `A=a&b`, the operator cuts the value off.
         Some(';') if is_command(&after[1..], word) => None,
         Some(it @ ('&' | ';' | '|' | '<' | '>')) => Some(Misreading::Operator(it)),
-        // In the remaining cases, a space ends the word. That is intended if shell code follows, as in `A=1 && run`,
-        // `A=1 B=2` or `A=1 docker ps`.
+        // In the remaining cases, a space ends the word. Assume that this is intended if the rest looks like shell
+        // code, as in `A=1 && run`, `A=1 B=2` or `A=1 docker ps`.
         _ if ["&&", "||", ";", "\\", "2>", ">"].iter().any(|it| rest.starts_with(it)) => None,
         _ if is_variable(rest) || rest.contains("docker ") => None,
         _ if word.is_empty() => Some(Misreading::SpaceAtEquals),

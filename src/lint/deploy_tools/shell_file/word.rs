@@ -18,8 +18,8 @@ impl UnexpandedValue {
     /// Translates the shell word after `NAME=` into the syntax of a Compose file, in which a literal dollar sign is
     /// `$$`. For example, `"$HOST":'$5'` becomes `${HOST}:$$5`.
     ///
-    /// Returns `None` for an unclosed quote, and for what that syntax can't express, such as an array, a command
-    /// substitution or `${NAME%suffix}`.
+    /// Returns `None` for an unclosed quote, and for what it can't translate, such as an array, a command substitution
+    /// or `${NAME%suffix}`.
     pub fn of_word(word: &str) -> Option<Self> {
         let mut text = String::new();
         let mut pieces = ShellPieces::of(word);

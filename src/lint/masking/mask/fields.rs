@@ -56,8 +56,9 @@ impl Mask {
     /// Masks the value `text` that an environment variable has in a running service, so that a diff can show the parts
     /// that are in Git anyway. If a commit has `redis://:${PASSWORD}@cache`, that is all but the password.
     ///
-    /// The byte ranges mark what interpolation has inserted. The `unchanged` ones are also in the new value, and are
-    /// masked in the same way as there. The `private` ones, whose variable has changed or left the field, are hidden.
+    /// The byte ranges mark what variables have inserted. The `unchanged` ones are also in the new value, and are
+    /// masked in the same way as there. The `private` ones are hidden, because their variable has changed, has left the
+    /// field, or is named like a secret.
     pub fn committed(
         &self,
         place: FieldPlace,
@@ -160,8 +161,8 @@ impl Mask {
             return text.to_owned();
         }
 
-        // `suspects` finds any word after the name of a secret, even `rotate` in "secrets: rotate the password". Hide
-        // it only if it follows `=`, or is no ordinary word. The first letter of an ordinary word can be a capital.
+        // `suspects` also finds ordinary words, such as `rotate` in "secrets: rotate the password". Keep a match only
+        // if it follows `=`, or is no ordinary word. The first letter of an ordinary word can be a capital.
         let is_credential = |range: &Range<usize>| {
             let is_assigned = text[..range.start].trim_end_matches(['"', '\'']).ends_with('=');
             let word = text[range.clone()].trim_end_matches(['.', ')']);

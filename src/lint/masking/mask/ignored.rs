@@ -32,10 +32,10 @@ impl IgnoredValues {
         self.shown.extend([piece.to_owned(), piece.to_ascii_lowercase()]);
     }
 
-    /// Returns the byte ranges of a finished `report` that quote values of env files that Git ignores, and so must be
-    /// hidden. Those files are `loaded` by a deploy script, or `named` by the user.
+    /// Returns the byte ranges of a finished `report` that quote a `loaded` or `named` value, and so must be hidden.
+    /// Those come from env files that Git ignores, or are keys in the shell.
     ///
-    /// Text that is `public` anyway stays readable, and so do the pieces of images and hosts in `self.shown`.
+    /// A match stays readable if `public` allows it, or if it is inside a piece of an image or a host in `self.shown`.
     pub(super) fn find(&self, report: &str, public: &mut PublicText) -> Vec<Range<usize>> {
         let mut found = self.loaded.find(report, TextKind::Report, public);
         found.extend(self.named.find(report, TextKind::Report, public));

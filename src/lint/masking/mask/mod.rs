@@ -61,7 +61,7 @@ pub struct Mask {
 
 impl Mask {
     /// Creates the mask that hides the secrets of all `versions` of a stack that an output can quote, such as the new
-    /// and the old one in a diff. `vocabulary` has the program's own words, which stay readable.
+    /// and the old one in a diff. `vocabulary` has the program's own words, which can stay readable in its sentences.
     pub fn new<'a>(
         versions: impl Iterator<Item = (&'a Sources, &'a Redactions)>,
         vocabulary: Vocabulary,
@@ -78,7 +78,8 @@ impl Mask {
                 mask.private_before.extend(private);
             }
 
-            // Every value of an env file outside the repository is hidden, however harmless it looks.
+            // Collect the values of env files outside the repository, however harmless they look. `Self::is_outside`
+            // compares whole texts with them.
             for (_, source) in sources.all() {
                 if stream::is_outside(&source.text) {
                     mask.outside.extend(stream::assigned_values(&source.text).map(str::to_owned));
@@ -187,7 +188,8 @@ impl Mask {
         reader: Reader,
         place: Option<Span>,
     ) -> String {
-        // If a range is a part of a value from an ignored env file, hide the neighboring words of that value too.
+        // If a range is a part of a variable that the deploy takes from an ignored env file, hide the neighboring words
+        // of its value too.
         for mask in self.all_private() {
             let parts = private.iter().chain(secrets);
             let rest: Vec<_> =

@@ -103,8 +103,8 @@ impl PublicText {
     /// Whether the part of a secret that was `found` in this `range` of `text` can stay readable, because readers know
     /// that text anyway. With the password `postgres`, stars in place of the image would only give the password away.
     ///
-    /// That holds for the names of objects, the public text of the stack's files, and the words that the program itself
-    /// prints.
+    /// That holds for the names of objects. Unless the match is `Unique`, it also holds for the public text of the
+    /// stack's files, and for the program's own words where it can have written them.
     pub(super) fn has(
         &mut self,
         found: MatchedSecretPart,

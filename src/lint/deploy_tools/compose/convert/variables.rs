@@ -41,8 +41,8 @@ impl ComposeConverter<'_, '_> {
         }
     }
 
-    /// Rewrites every `${…}` in the tree into a form that Docker reads, and records in `used` the variables that the
-    /// deploy needs.
+    /// Rewrites the `${…}` in the values of the tree into forms that Docker reads, and escapes `{{` where Swarm expects
+    /// a template. Records in `used` the variables that the deploy needs.
     pub(super) fn variables(&mut self, root: &mut Node) {
         // `environment: [TOKEN]` needs a variable too, without any `$`.
         self.used.extend(project::passed_names(root).into_iter().map(|(name, _)| name));
@@ -128,7 +128,7 @@ impl<'t> Writer<'_, 't> {
         let mut written = String::new();
         for (index, part) in parts.iter().enumerate() {
             let can_omit_braces = |next: &str| {
-                // A text follows each variable, even if it is empty. In `$A$B`, the replacement of `$B` could continue
+                // A text follows each variable, even if it is empty. In `$A${B:+x}`, the replacement `x` would continue
                 // the name `A`.
                 let is_next_last = index + 2 == parts.len();
                 let touches_next_dollar = next.is_empty() && !is_next_last;

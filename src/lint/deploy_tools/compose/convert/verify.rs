@@ -90,7 +90,8 @@ impl Files for Planned<'_> {
 }
 
 impl ComposeConverter<'_, '_> {
-    /// Fails if Docker would reject the translated tree `root`, so that no broken stack file is written.
+    /// Fails if `docker stack config` would reject the translated tree `root`. What only a deploy rejects, such as an
+    /// invalid image name, passes.
     ///
     /// Nothing is on disk yet, so the `first` Compose file stands in for the stack file, and `Planned` supplies the
     /// other new files, such as copies of env files.
@@ -163,7 +164,7 @@ impl ComposeConverter<'_, '_> {
 /// Traces a `finding` in the new stack file back to the user's Compose files.
 ///
 /// `written` is the parsed stack file, and `root` the same tree with the spans of the Compose files. If the exact place
-/// can't be found, the name of the service stands in, or else the start of the file.
+/// can't be found, the name of the service stands in, or else the start of `root`.
 fn locate(finding: DraftFinding, written: &Node, root: &Node) -> Located {
     let mut path: Vec<String> =
         finding.service.iter().flat_map(|it| ["services".to_owned(), it.clone()]).collect();

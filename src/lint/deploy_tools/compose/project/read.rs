@@ -157,7 +157,7 @@ impl Reader<'_> {
     /// Reads a file that a Compose project refers to in the node `written`, such as an item of `include`.
     ///
     /// Returns `None` if it is unreadable or outside the repository. It may still exist on the machine that deploys, so
-    /// the stack is then recorded as only partly known, and not as refused.
+    /// it is recorded as an unknown part, and not as a certain mistake.
     fn read(&mut self, path: &Path, written: &Node) -> Option<SourceId> {
         let name = (self.request.shown)(path);
         let span = written.span();
@@ -184,7 +184,8 @@ impl Reader<'_> {
     }
 
     /// Reads and parses a Compose file that `include` or `extends` names in the node `written`. Returns its index in
-    /// the project's documents, or `None` after recording that it is unreadable or that the project has too many files.
+    /// the project's documents, or `None` after recording that it is unreadable, outside the repository, or one file
+    /// too many.
     ///
     /// `scope` has the variables that apply to the file. An earlier document is reused only if it has the same ones,
     /// because two included projects can share a file while each has its own `.env`.
@@ -260,8 +261,8 @@ impl Reader<'_> {
 
     /// Follows the `extends` of each service of a file. Returns the services that each one inherits from, by its name.
     ///
-    /// `included` names the services that an `include` has brought in, which can be extended too. Each `extends` is
-    /// also recorded as a place where Compose merges definitions.
+    /// `included` names the services of included projects and of earlier files, which can be extended too. Each
+    /// `extends` is also recorded as a place where Compose merges definitions.
     fn all_bases(
         &mut self,
         file: &LocatedDocument,
@@ -375,8 +376,8 @@ impl Reader<'_> {
     /// Follows the `extends` of a service in `file`, and returns the services that it inherits from, the nearest first.
     /// If `web` extends `app`, and that extends `base`, these are `app` and `base`.
     ///
-    /// `included` names the services that an `include` has brought in. A missing base is reported, and ends the chain.
-    /// A chain of `MAX_EXTENDS` is reported as a cycle.
+    /// `included` names the services of included projects and of earlier files. A missing base is reported, and ends
+    /// the chain. A chain of `MAX_EXTENDS` is reported as a cycle.
     fn extends_chain(
         &mut self,
         mut extends: Entry,
@@ -398,7 +399,7 @@ impl Reader<'_> {
             let name = value(written, &scope);
             let services = self.root(file.document).get("services");
             let Some(service) = services.and_then(|it| it.get(&name)) else {
-                // Without `file`, the base can also be a service that an `include` has brought in.
+                // Without `file`, the base can also be a service of an included project or an earlier file.
                 if file_node.is_none() && included.contains(&name) {
                     bases.push(ExtendedService { name, file: None });
                 } else {

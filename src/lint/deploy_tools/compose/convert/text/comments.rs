@@ -18,7 +18,7 @@ const MAX_QUOTED: usize = 12;
 const WIDTH: usize = 88;
 
 /// Adds a `# DECIDE:` comment to the stack file `text` for each choice that the user must review, above the line that
-/// it is about. It quotes the original lines. Equal messages for one line share a comment.
+/// it is about. It can quote lines of the Compose files. Equal messages for one line share a comment.
 pub(super) fn add_decisions(text: &str, converter: &ComposeConverter) -> String {
     let root = yaml::parse(SourceId::default(), text).root;
     // For each line of the text, the messages above it with the lines that they quote.
@@ -77,8 +77,8 @@ pub(super) fn insert(text: &str, comments: BTreeMap<usize, Vec<String>>) -> Stri
 /// Returns the offset of the line in `text` above which a comment about the key at `path` belongs. `root` is the parsed
 /// text.
 ///
-/// If the key is gone, the first key of its mapping stands in. If it has no line of its own, the nearest parent with
-/// one does.
+/// If the key is gone or inherited, the first key that is written in its mapping stands in. If there is none, or the
+/// key doesn't start its line, the nearest parent that does stands in.
 pub(super) fn line_for(text: &str, root: &Node, path: &[String]) -> Option<usize> {
     let mut node = root;
     let mut found = None;

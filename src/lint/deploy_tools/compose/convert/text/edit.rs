@@ -103,8 +103,8 @@ impl<'a> YamlEditor<'a> {
 
         for Child { entry, lines } in &children {
             match entry {
-                // An edit has changed an anchor, so the parsed tree is out of date. The rest must wait until the text
-                // is parsed again.
+                // An edit may have changed the value of an anchor, which makes the parsed tree out of date. The rest
+                // must wait until the text is parsed again.
                 _ if self.is_over => return Some(()),
                 Some(entry) => self.entry(entry, new.get(&entry.key.text), lines, path),
                 None if is_merge_kept => {}
@@ -160,8 +160,8 @@ impl<'a> YamlEditor<'a> {
     /// `parent` the path of its mapping.
     fn entry(&mut self, old: &Entry, new: Option<&Node>, lines: &Lines, parent: &[&str]) {
         match new {
-            // An equal entry stays, unless its key needs quotes, as `8080` does, or it has an alias that is about to
-            // lose its anchor, and must be replaced by its value (`inlined`).
+            // An equal entry stays, unless its key or a nested one needs quotes, as `8080` does, or it has an alias
+            // that is about to lose its anchor, and must be replaced by its value (`inlined`).
             Some(new) if old.key.is_text && is_same(&old.node, new) && !self.has_inlined(lines) => {
                 return;
             }

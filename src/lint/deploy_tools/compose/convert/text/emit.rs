@@ -100,8 +100,8 @@ impl YamlEmitter<'_> {
     }
 }
 
-/// Returns the YAML for a string on one line, in quotes if any version of YAML could read it as something else.
-/// `in_flow` says that it is between brackets, where more characters need quotes.
+/// Returns the YAML for a string on one line, in quotes if Docker would read it as something else, or if it is a common
+/// pitfall of YAML 1.1. `in_flow` says that it is between brackets, where more characters need quotes.
 fn string(text: &str, in_flow: bool) -> String {
     // In YAML 1.1, `no` is a boolean, `<<` is a merge key, and `22:22` is a number in base 60.
     let is_ambiguous = ["y", "n", "yes", "no", "on", "off", "<<"].contains(&&*text.to_lowercase())

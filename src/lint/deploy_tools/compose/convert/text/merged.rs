@@ -84,16 +84,16 @@ struct Finder<'a> {
 
 impl Finder<'_> {
     /// Adds to `keys` each key that is written below `node` in a merged Compose file, with its path in the stack file,
-    /// so that the comments near it can be copied there.
+    /// so that the comments near it can be copied there. Lists are not entered.
     ///
-    /// `parent` is the path of `node` in the stack file, or `None` if it is not there. `via` marks what comes through
-    /// an alias, and so is written elsewhere.
+    /// `parent` is the path of `node` in the stack file, or `None` in a service that the stack lacks. `via` marks what
+    /// comes through an alias or `<<`, and so is written elsewhere.
     fn collect(&self, node: &Node, parent: Option<&[String]>, keys: &mut Vec<Key>) {
         for entry in tree::entries(node).iter().filter(|it| it.key.via.is_none()) {
             let start = entry.key.span.start();
             let own_index = keys.len();
-            // A key is found by its span, which survives a move or a rename. A top-level one, such as `services`, goes
-            // by its name.
+            // A key is found by its span, which survives a move or a rename, or else by its name. A top-level one, such
+            // as `services`, only goes by its name.
             let is_section = parent.is_some_and(<[_]>::is_empty);
             let by_place = if is_section { None } else { self.path_by_place(entry) };
             let path = by_place.or_else(|| self.path_by_name(parent?, &entry.key.text));
@@ -106,7 +106,8 @@ impl Finder<'_> {
                 self.collect(&entry.node, path.as_deref(), keys);
             }
 
-            // A comment above a section is about what this file has in it, so it goes to the first of those keys.
+            // Assume that a comment above a section is about what this file has in it, and give it to the first of
+            // those keys.
             if is_section
                 && let Some(first) = keys[own_index + 1..].iter().find_map(|it| it.path.clone())
             {
