@@ -72,7 +72,7 @@ impl State {
 
 static STATE: OnceLock<Mutex<State>> = OnceLock::new();
 
-/// Returns whether the user passed `--show-secrets`. Called only if there is something to hide.
+/// Returns whether the user passed `--show-secrets`. Called on demand.
 static SHOWS_SECRETS: OnceLock<fn() -> bool> = OnceLock::new();
 
 fn with_state<T>(work: impl FnOnce(&mut State) -> T) -> Option<T> {
@@ -84,8 +84,8 @@ pub fn shows_secrets() -> bool {
     SHOWS_SECRETS.get().is_some_and(|it| it())
 }
 
-/// Turns on the masking of secrets in all output of the process. `shows_secrets` says whether the user has passed
-/// `--show-secrets`, and is only asked once there is something to hide.
+/// Turns on the masking of secrets in the output that passes through this filter. `shows_secrets` says whether the user
+/// has passed `--show-secrets`, and is called on demand.
 ///
 /// Of the process's `variables`, only unmistakable secrets are hidden from the start, because there is no stack yet to
 /// show which words are public. Public words stay readable even if an ordinary password has them. They include the
@@ -125,8 +125,8 @@ fn secrets<'v>(name: &str, value: &'v str) -> impl Iterator<Item = &'v str> + us
     found.into_iter()
 }
 
-/// Registers a stack with the filter on all output, before the stack is loaded. Its secret variables are hidden from
-/// then on. The words of its name and its files are public, so they stay readable even if a password has them too.
+/// Registers a stack with the output filter. Its secret variables are hidden from then on. The words of its name and
+/// its files are public, so they stay readable even if an ordinary password has them too.
 pub fn add_stack(name: &str, environment: &Environment, sources: &Sources) {
     with_state(|state| {
         for (variable, value) in environment.iter() {

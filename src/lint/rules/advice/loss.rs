@@ -96,8 +96,8 @@ pub enum ActionCost {
 }
 
 impl ActionCost {
-    /// Returns where a help shows this cost of following its advice: as a note about data (`DataCaveat`), as a step
-    /// before (`Preparation`) or after (`Step`) the advice, or as a clause on its line (`Precondition`, `Consequence`).
+    /// Returns where a help shows this cost of following its advice: as a note about data (`DataCaveat`), as a step to
+    /// take first (`Preparation`) or in addition (`Step`), or as a clause on its line (`Precondition`, `Consequence`).
     fn role(&self) -> CostRole {
         match self {
             Self::DataOnNode(_)

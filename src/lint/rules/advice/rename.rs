@@ -49,7 +49,8 @@ impl ObjectNames {
         }
 
         // The advice can be to raise a variable in a name. That would do harm if the variable also sets a port, or the
-        // version of a known program, as in `postgres:${VERSION}`. A path is `services`, a name and a key.
+        // version of a known program, as in `postgres:${VERSION}`. The path of such a setting starts with `services`, a
+        // name and a key.
         let is_setting = |path: &[String]| match path {
             [_, service, key] if key == "image" => {
                 stack.service(service).is_some_and(|it| recognized_image(it).is_some())

@@ -112,7 +112,8 @@ fn check_name(
     let old = name.and_then(|it| it.value.rsplit('.').next());
     let hashes = ContentHashes { old, new: hash };
     let refreshed = name.map(|it| next_name(&it.value, hashes, &|_| false));
-    // For an object without a name, the help proposes a variable, and the fix writes `KEY.HASH`.
+    // For an object without a name, the help proposes a variable, and the fix writes `KEY.HASH` if the hash is known,
+    // which it never is for a secret.
     let example =
         refreshed.clone().unwrap_or_else(|| format!("{}-${{VERSION}}", object.name.value));
     let name_in_fix = refreshed.or_else(|| versioned(&object.name.value, hash?));

@@ -48,10 +48,11 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports an item of `extra_hosts` whose address is not an IP address, such as `printer:printer.example.com`.
+/// Reports an item of `extra_hosts` whose address is neither an IP address nor `host-gateway`, such as
+/// `printer:printer.example.com`.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for written in &service.extra_hosts {
-        // Docker drops an item without a separator, which `mount-key-ignored` reports.
+        // Docker drops an item without a separator, so it can't stop a task.
         let Some(host) = from_item(&written.value) else { continue };
         let address = host.address.trim();
         // An unknown variable can supply the address, as in `db:${IP}`. It can also supply the name together with the

@@ -93,7 +93,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let patch = context.editable_entry_at(driver.span()).and_then(|it| it.replace(near));
     context
         .draft()
-        // This is less certain if the nodes run a newer Docker than we know, which might have more drivers.
+        // A newer Docker than we know might have more drivers, though hardly one whose name is one letter off.
         .assuming(complete_tables_assumption(&driver.value, KNOWN.iter().copied(), stack))
         .of_typo_if(patch.is_some())
         .report(driver, format!("unknown logging driver {}", backticked(&driver.value)))

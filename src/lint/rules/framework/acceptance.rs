@@ -152,7 +152,7 @@ struct NameIndex {
 /// Indexes the ignore comments that accept a change by their file, their rule and each of their keys.
 /// `# swarm-plan: ignore[image-major-jump: 17]` has the rule `image-major-jump` and the key `17`.
 ///
-/// A comment can list several rules, so the values point to one name in one comment.
+/// A comment can list several rules, so each `NameIndex` points to one name in one comment.
 fn index_names_by_key<'a>(
     directives: &'a [Directive],
     stack: &str,

@@ -123,7 +123,7 @@ impl Assumption {
             finding.fix = None;
         }
         if let Some(note) = self.note(finding.stage.stops) {
-            // This note has its own role, so that the report of the Git hook can find and reword it.
+            // This note has its own role, so that the report of `check` can find and reword it.
             let is_condition_of_rejection =
                 matches!(self, Self::BaseRuns) && finding.stage.stops == FailureScope::Deploy;
             let role = if is_condition_of_rejection {
@@ -238,8 +238,8 @@ pub fn decide(
     rule: Option<&Rule>,
     configured_level: impl Fn(Severity, Severity) -> Option<Severity>,
 ) -> (Finding, FindingVisibility) {
-    // The settings can't raise a finding that is below its usual level, because it is doubtful. The warnings of a rule
-    // with `HasCertainWarnings` are milder but certain, so their own level counts as the usual one.
+    // The settings can't raise a finding that is below its usual level, because it may be doubtful. The warnings of a
+    // rule with `HasCertainWarnings` are milder but certain, so their own level counts as the usual one.
     let mut usual_level = match rule {
         Some(rule) if !rule.has(RuleTag::HasCertainWarnings) => rule.severity,
         _ => finding.severity,

@@ -54,7 +54,8 @@ impl<'a> ExampleBlock<'a> {
     /// Renders this code block of a rule's page as Markdown, with a caption such as "Before" or "After" that relates it
     /// to the versions of its file in the `earlier` and `later` blocks.
     ///
-    /// Returns `None` if a later block shows the same content, or if the block only serves the test of the page.
+    /// Returns `None` for a previous version that the next one repeats unchanged, or if the block only serves the test
+    /// of the page.
     fn as_example(&self, earlier: &[Self], later: &[Self]) -> Option<String> {
         let code = fenced(self.language, &self.text);
         let Some(file) = self.file else { return Some(code) };
@@ -83,7 +84,8 @@ impl<'a> ExampleBlock<'a> {
     }
 
     /// Renders this code block from the "Fix" section of a rule's page as a diff against the most similar version of
-    /// its file in the page's `examples`. Returns `None` if they don't have that file.
+    /// its file in the page's `examples`. Returns `None` if the block is no file, or if they have no current version of
+    /// it.
     fn as_fix(&self, examples: &[Self]) -> Option<String> {
         let file = self.file?;
         // A fix edits the current file, not its committed or deployed version.

@@ -116,8 +116,8 @@ fn summary(count: Finding, unlisted: &[Finding]) -> Option<Finding> {
     Some(summary)
 }
 
-/// Sorts findings by location, and merges those with the same location, rule and message. They occur if several
-/// services use one YAML anchor.
+/// Sorts findings by location, and merges those with the same location, rule and message. They occur, for example, if
+/// several services use one YAML anchor.
 pub(crate) fn without_duplicates<S: Stage>(mut findings: Vec<Finding<S>>) -> Vec<Finding<S>> {
     findings.sort_by(|a, b| a.place().cmp(&b.place()));
     findings.dedup_by(|other, first| {

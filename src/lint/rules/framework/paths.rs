@@ -141,7 +141,7 @@ impl<'a> SpanPaths<'a> {
     }
 
     /// Returns the smallest key or value of a stack file that contains `span`, with the hash of the keys that lead to
-    /// it.
+    /// it. A mount, a port, a secret or a config in a list counts as one value.
     ///
     /// If the span is in `service`, that path starts at the service and leads through aliases, so that it stays the
     /// same if a value moves to an anchor. Otherwise, it starts at the root of the file.
@@ -155,7 +155,7 @@ impl<'a> SpanPaths<'a> {
             entries.map(|it| (it.key.text.as_str(), (it.key.span, &it.node))).collect()
         });
 
-        // An outline is the index of all keys and values below a node. Each one is built on first use.
+        // An outline is an index of the keys and values below a node. Each one is built on first use.
         if let Some((name, (key, node))) = service.and_then(|it| services.get_key_value(it)) {
             let outline = self.outlines.entry((span.source, Some(name)));
             let part = outline
@@ -409,11 +409,11 @@ fn scalar(node: &Node) -> Option<Cow<'_, str>> {
 
 /// Returns the name that identifies an item of a list, so that a finding about it survives a reordering of the list.
 ///
-/// The name is the same for each way to write the item: `MODE=debug` is named like the key `MODE` of a mapping, and a
+/// The usual ways to write an item give the same name: `MODE=debug` is named like the key `MODE` of a mapping, and a
 /// port or a mount by its target in the short and the long form. The words of a command have no names.
 fn item_name<'a>(item: &'a Node, kind: Kind, texts: &Texts<'a>) -> Option<Cow<'a, str>> {
     // Use the text with its `${VARIABLE}`, because the value can be secret, and differs between machines. The result is
-    // `None` for a mapping, which is the long form of an item.
+    // `None` for a literal number, and for a mapping, which is the long form of an item.
     let written = |node: &'a Node| {
         let source = || texts.at(node.span()).trim_matches(['"', '\'']);
         if node.place.is_interpolated() { Some(source()) } else { node.as_text() }

@@ -8,7 +8,7 @@ use crate::rules::framework::rule::{FailureScope, RuleContext};
 use crate::rules::shared::texts::{self, KeyOrText};
 
 /// Reports a word that starts with `#` in a string such as `command: "serve --color #fff"`. When Docker splits the
-/// string into words, it takes the rest for a comment.
+/// string into words, it takes the rest of the line for a comment.
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     // For speed, search the raw text before walking the tree.
     if !texts::hold(stack, b'#', context) {

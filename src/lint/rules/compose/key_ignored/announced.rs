@@ -44,8 +44,9 @@ pub(super) fn check(problem: &StackProblem, context: &mut RuleContext) {
     };
     // An option such as `seccomp:unconfined` only turns a protection off, so ignoring it exposes nothing.
     let loses_nothing = is_harmless || is_replaced || has_only_security_options(is_unconfined);
-    // Ignoring `no-new-privileges` (`hardens`) does lose a protection. A stack that is already deployed
-    // (`is_established`) evidently runs without it, so only the change that adds the option gets a warning.
+    // Ignoring `no-new-privileges` (`hardens`) does lose a protection. Assume that a stack which was found in its
+    // repository (`is_established`) already runs without it, so that only the change that adds the option gets a
+    // warning.
     let is_tolerated = context.is_established()
         && has_only_security_options(|it| hardens(it) || is_unconfined(it));
 

@@ -104,7 +104,7 @@ fn is_replaced(key: &str, site: &YamlCursor) -> bool {
     match key {
         // Published ports make the service reachable at the node, as the host's network would.
         "network_mode" => is_host && !items("ports").is_empty(),
-        // A program can read the node's processes from a mount, if an option in `command` tells it where that is.
+        // A program can read the node's processes from a mount. Assume that `command` tells it where that is.
         "pid" => is_host && has("command") && mounts(&|it| matches!(it, "/" | "/proc")),
         // Access to the Docker socket needs only its mount. `devices` or `pid` suggests that the service needs more of
         // the node than that.

@@ -115,7 +115,7 @@ fn aliases(service: &Service, earlier: &Node, later: &Node, context: &mut RuleCo
 }
 
 /// Reports the log options in the `later` definition of a service that are missing from the merged `service`. Docker
-/// drops them if the first file has none.
+/// drops them if the earlier definition has `logging` without options, unless the two name different drivers.
 fn options(service: &Service, later: &Node, context: &mut RuleContext) {
     let merged = service.logging.as_ref().and_then(|it| it.options.as_ref());
     for option in entries(later, &["logging", "options"]) {

@@ -12,7 +12,7 @@ use crate::rules::framework::rule::RuleContext;
 const DEPTH: usize = 16;
 
 /// Reports `false`, `0` or an empty value in a later stack file that fails to override an earlier one, such as
-/// `read_only: false`. Docker's merge takes these zero values for missing ones.
+/// `read_only: false`. For many keys, Docker's merge takes these zero values for missing ones.
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     // Printing the merged stack is slow, and few files have such a value.
     let mut overrides = stack.files.iter().skip(1).flat_map(|it| entries(it.tree(), &["services"]));
@@ -40,7 +40,7 @@ fn has_zero(node: &Node) -> bool {
 }
 
 /// Reports each `false`, `0` or empty value in the mapping `later`, from a later stack file, for which the `merged`
-/// stack still has another value. `depth` is the number of nested mappings that may still be entered.
+/// stack still has a non-zero scalar. `depth` is the number of nested mappings that may still be entered.
 fn report_ignored_zeros(later: &Map, merged: &Node, depth: usize, context: &mut RuleContext) {
     for entry in &later.entries {
         let Some(result) = merged.get(&entry.key.text) else { continue };

@@ -10,7 +10,7 @@ use crate::rules::shared::texts::{self, KeyOrText};
 const LISTS: &[&str] = &["args", "driver_opts", "environment", "labels", "sysctls"];
 
 /// Reports a list item with `:` instead of `=`, such as `- "LEVEL: debug"` under `environment`. Docker takes the whole
-/// item for a name. `LISTS` has the keys whose items are `NAME=value`.
+/// item for a name. `LISTS` has the keys whose items are checked.
 pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     texts::each(stack, &mut |path, item| {
         let KeyOrText::Text(text, node) = item else { return };

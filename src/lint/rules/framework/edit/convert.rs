@@ -16,7 +16,7 @@ impl YamlCursor<'_> {
     /// Combines the `removal` of this YAML entry with its `insertion` under another `key`, and carries over the
     /// comments above the entry and at the end of its line.
     ///
-    /// Returns `None` if the comments have no room there, because the new key is in braces.
+    /// Returns `None` if the patches overlap, or if the comments have no room, as when the new key is in braces.
     fn moved(&self, removal: Patch, mut insertion: Patch, key: &str) -> Option<Patch> {
         let removed: String = removal.edits.iter().map(|it| self.bytes(it.span)).collect();
         let comments_above: Vec<_> =
@@ -130,7 +130,7 @@ impl YamlCursor<'_> {
     /// Moves the only entry of a mapping up one level with its comments, and writes `yaml` in place of the mapping.
     ///
     /// For example, `external:` with `name: x` below it becomes `external: true`, followed by `name: x`. Returns `None`
-    /// if the mapping has other entries, or if the value has several lines.
+    /// if that can't be done safely, as when the mapping has other entries or the value has several lines.
     pub(crate) fn hoist(&self, yaml: &str) -> Option<Patch> {
         let parent = self.up()?;
         let key = self.key()?;

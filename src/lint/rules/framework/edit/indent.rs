@@ -54,7 +54,8 @@ impl YamlCursor<'_> {
     }
 
     /// Returns the offsets of the non-blank lines of consecutive YAML entries, whose keys are in this `column`. They
-    /// reach from the offset `start` to the end of the entry whose key is at the offset `last_key`.
+    /// reach from the offset `start` to the end of the entry whose key is at the offset `last_key`. After that key,
+    /// comments that are no deeper than `column` are left out.
     fn lines_of_entries(&self, mut start: usize, last_key: usize, column: usize) -> Vec<usize> {
         let mut lines = Vec::new();
         while start < self.text.len() {

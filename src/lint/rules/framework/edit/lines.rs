@@ -29,7 +29,7 @@ const MAX_MATCHED: usize = 4_000;
 /// Returns the diff operations that turn `old` into `new`, in bounded time.
 ///
 /// An exact diff can take quadratic time. If the changed part is long, this only lists the items that were removed or
-/// added, and ignores those that moved.
+/// added, and ignores those that moved, unless nothing else differs.
 pub fn bounded_steps(old: &[&str], new: &[&str]) -> Vec<DiffOp> {
     // The changed part is what lies between the common prefix and the common suffix.
     let start = old.iter().zip(new).take_while(|(old, new)| old == new).count();

@@ -61,8 +61,8 @@ impl YamlCursor<'_> {
     /// `repeat` is the span of its key. The tree does not contain the duplicate, so it is read from the text.
     pub(crate) fn remove_identical_repeat(&self, repeat: Span) -> Option<Patch> {
         let key = self.key()?;
-        // The parser merges the content of a later duplicate into the first entry. If a part of this value is written
-        // after `repeat`, it comes from there, and would be lost.
+        // The parser can merge the content of a later duplicate into the first entry. If a part of this value is
+        // written after `repeat`, it comes from there, and would be lost.
         let mut own_entries = self.node().as_map().into_iter().flat_map(|it| &it.entries);
         let is_joined = |span: Span, via: Option<Span>| {
             key.span < repeat && via.unwrap_or(span).start() > repeat.start()

@@ -13,7 +13,7 @@ use crate::rules::framework::edit::{Patch, YamlCursor, layout};
 const OWN_KEY_DEPTH: usize = 3;
 
 impl YamlCursor<'_> {
-    /// Returns a patch that removes this YAML entry or list item. Parents that would become empty are removed too, as
+    /// Returns a patch that removes this YAML entry or list item. A setting that would become empty is removed too, as
     /// `deploy` is with its only key `replicas`.
     pub fn remove(&self) -> Option<Patch> {
         let container = self.container()?;
@@ -133,7 +133,7 @@ impl YamlCursor<'_> {
         let next = next.key.span.start();
         let prefix = layout::before(self.text, start);
         let follows_dash = prefix.contains('-') && prefix.chars().all(|c| c == ' ' || c == '-');
-        // The next key must start its line, and nothing else may be on the rest of this one.
+        // The next key must start its line, and at most a comment may follow this entry on its line.
         let can_move_up = first.key.span.start() == start
             && follows_dash
             && layout::before(self.text, next).chars().all(|c| c == ' ')
@@ -142,7 +142,7 @@ impl YamlCursor<'_> {
     }
 
     /// Returns the byte range of the whole lines of this YAML entry or list item, with the comments that belong to it.
-    /// Returns `None` if it shares a line with something else.
+    /// Returns `None` if it shares a line with something else, or if an item doesn't directly follow its dash.
     fn block_lines(&self) -> Option<Range<usize>> {
         let start = self.start();
         let end = self.end();

@@ -65,7 +65,8 @@ impl fmt::Display for InventoryNote {
             if paths.len() == 1 { ("the swarm", "that file") } else { ("a swarm", "its file") };
         write!(f, "This is according to {}. After you change {swarm}, ", join_abbreviated(&paths))?;
 
-        // List the commands only if each file has one and there are at most `NAMED`. Otherwise, give one as an example.
+        // List the commands only if each file has one and there are at most `NAMED`. Otherwise, give one as an example,
+        // if there is any.
         let commands: Vec<_> =
             self.files.iter().filter_map(|it| it.command.as_ref()).take(NAMED).collect();
         match commands.len() {

@@ -98,7 +98,7 @@ impl Finding {
                 subject,
                 file,
                 range: self.span.range(),
-                // Stacks that fill a shared line with different values have different findings.
+                // Findings about the value of a shared line differ if the stacks fill it differently.
                 values: self.stage.values,
             },
             conflict,

@@ -42,7 +42,7 @@ pub struct Decided {
     /// Its identity at each of its subjects, which depends on neither its wording nor its line. Without any, it matches
     /// no finding of another version.
     pub identities: Vec<FindingIdentity>,
-    /// A hash of the values behind its text. Stacks that give a shared line different values have different findings.
+    /// A hash of the values behind its text, if it is about them. It keeps apart the stacks that share the line.
     pub values: u64,
     /// Whether a change introduces it, and why.
     pub age: Age,
@@ -70,9 +70,8 @@ impl Decided {
             outages: Vec::new(),
             identities: Vec::new(),
             values: 0,
-            // The age says whether a change introduces the finding. It starts as "not new", which is final for a
-            // finding that another one covers or a comment silences. The others get their real age with their
-            // `identities`.
+            // The age says whether a change introduces the finding. It starts as "not new". `Finding::identified`
+            // derives it from the origin, and a comparison with another version can change it again.
             age: Age::without_base(FindingOrigin::State),
             parts: Vec::new(),
             listing: Listing::default(),

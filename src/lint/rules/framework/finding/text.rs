@@ -265,8 +265,8 @@ impl Finding {
         });
     }
 
-    /// Passes each text that a report can print through `mask`, which hides secrets. That includes the texts of the
-    /// findings that this one stands for.
+    /// Passes texts such as the message, the help and the notes through `mask`, which hides secrets. That includes the
+    /// texts of the findings that this one stands for, but not the service or the fix.
     ///
     /// A suggested ignore comment or command would not work with a masked part, so it is left out.
     #[doc(hidden)]
@@ -282,7 +282,7 @@ impl Finding {
         for text in self.printed_texts_mut() {
             *text = mask(text);
         }
-        // A finding about a change with an unknown effect also has the paths of changed files in its cause.
+        // A finding about a change with an unknown effect can also have the paths of changed files in its cause.
         if let Some(FindingCause::ChangeGap(doubt)) = self.cause() {
             self.set_cause(FindingCause::ChangeGap(doubt.map_paths(mask)));
         }

@@ -25,7 +25,7 @@ impl RuleContext<'_> {
             }
         }
 
-        // The word is only a part of a value, such as `data` in `data:/data`. That edit changes the raw text, so
+        // The word can also be a part of a value, such as `data` in `data:/data`. That edit changes the raw text, so
         // neither word may need quotes or escapes.
         let text = self.text(span);
         let is_plain = |it: &str| !it.is_empty() && it.chars().all(is_name_char);

@@ -60,8 +60,8 @@ pub(super) fn add_docker_notes(problem: &StackProblem, finding: &mut Finding<Sta
 
 /// Returns the error that Docker prints for a `problem`, shortened to one line for a note.
 ///
-/// Returns `None` if it might repeat a secret: an interpolated value, a line of an env file, or a value that could not
-/// be converted.
+/// Returns `None` if there is none, if Docker combines it with other errors, or if its kind might repeat a secret, as
+/// an error about a line of an env file does.
 fn quotable_error(problem: &StackProblem) -> Option<Sentence> {
     match problem.fact {
         StackProblemDetails::Interpolation { .. }
