@@ -97,8 +97,8 @@ fn check(stack: &Stack, context: &mut RuleContext) {
 /// A Traefik with the Docker provider is reported if any `deploy.labels` for Traefik are in sight. One with neither
 /// provider may be meant to serve just its files, so it is only reported if the finding is certain.
 fn check_proxy(proxy: &TraefikProxy, stack: &Stack, context: &mut RuleContext) {
-    // Look for an ignored label in this stack. A service that also has labels on its containers doesn't count, since
-    // the Docker provider reads those.
+    // Look for an ignored label in this stack. A service that also has Traefik labels on its containers doesn't count,
+    // since the Docker provider reads those.
     let mut services = stack.services.iter().filter(|it| !has_container_labels(it));
     let label = services.find_map(|it| labels_of(it, stack)?.place());
     // This is the best evidence that another stack with routes runs in the same swarm, if there is any.
@@ -139,8 +139,8 @@ fn surely_loses_route(proxy: &TraefikProxy, tie: Option<SameSwarmEvidence>, stac
     // weakest evidence, only suggests that.
     let has_routed_service = tie > Some(SameSwarmEvidence::Named)
         || stack.services.iter().any(|it| is_routed(it) && labels_of(it, stack).is_some());
-    // The route might still work through options that we don't see, through a key-value store to which a program copies
-    // the labels, or through another Traefik that reads services.
+    // The route might still work through options that we don't see, through another provider such as a key-value store,
+    // or through another Traefik that reads services.
     has_routed_service
         && proxy.is_known()
         && !has_store(proxy)

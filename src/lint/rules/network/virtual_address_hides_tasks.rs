@@ -92,7 +92,7 @@ pub(crate) const RULE: Rule = Rule {
 /// example is a static Prometheus target `api:8080` for three replicas.
 fn check(stack: &Stack, context: &mut RuleContext) {
     for call in context.calls() {
-        // Without a common network, the caller reaches no task at all, which another rule reports.
+        // Without a common network, the caller reaches no task at all. Skip the call if that is unknown, too.
         let Some(target) = call.target().filter(|it| it.shares_network == Some(true)) else {
             continue;
         };

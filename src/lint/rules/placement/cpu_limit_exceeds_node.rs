@@ -85,14 +85,15 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
 }
 
 /// Returns the nodes on which Swarm can place a service, but which have fewer CPUs than its limit, and so reject its
-/// tasks. Returns `None` if there are none.
+/// tasks. Returns `None` if there are none, or if the service has an obstacle to its placement.
 fn small_nodes<'a>(
     service: &Named<Service>,
     deployment: &StackOnCluster<'a>,
 ) -> Option<SmallNodes<'a>> {
     let resources = deployment.spec(service)?.task_template.resources.as_ref()?;
     let limit = resources.limits.as_ref()?.nano_cpus;
-    // Other rules report tasks that can't be placed at all. This also skips constraints that can't be checked.
+    // Leave tasks that can't be placed to other rules. A constraint that can't be parsed, or that tests something which
+    // the inventory lacks, is an obstacle too.
     if first_obstacle(service, deployment).is_some() {
         return None;
     }

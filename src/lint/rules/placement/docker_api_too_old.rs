@@ -212,7 +212,7 @@ fn check(service: &Named<Service>, deployment: &StackOnCluster, context: &mut Ru
     if let Some(node) = refusing {
         request.report(service, &describe_node_engine(node), None, context);
     } else if nodes.iter().all(|it| it.engine.is_none()) {
-        // No node's version is known, so this only says which releases of Docker would reject it.
+        // None of these nodes has a known version, so this only says which releases of Docker would reject it.
         request.report_for_any(service, context);
     }
 }

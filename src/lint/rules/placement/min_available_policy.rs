@@ -136,11 +136,11 @@ fn occasion(breach: &Breach, plan: &Plan) -> String {
     format!(" if {} fails", names.join(", "))
 }
 
-/// Says how to keep as many tasks of a service running as the setting `min-available` requires. The `breach` says
-/// whether too few run only during an update.
+/// Returns the help for a service with fewer running tasks than the setting `min-available` requires. The `breach` says
+/// whether that happens during an update.
 fn help(service: &Service, breach: &Breach) -> Help {
     // Suggest `start-first` only if it isn't set yet, and if a node can run the old and the new task at once.
-    // `max_replicas_per_node: 1` and a port in host mode prevent that.
+    // `max_replicas_per_node: 1` and a fixed port in host mode prevent that.
     let can_start_first = !may_start_first(service)
         && !may_have_one_per_node(service)
         && service.ports.iter().all(|it| host_port(it).is_none());

@@ -83,7 +83,7 @@ fn report(plan: &Plan, deployment: &StackOnCluster, context: &mut RuleContext) {
         for moved in &failure.moves {
             // This is the scheduler's error for a task that stays pending.
             let Some(message) = moved.outcome.message() else { continue };
-            // A task that `max_replicas_per_node` keeps off the other nodes is not expected to move.
+            // A task that `max_replicas_per_node` keeps off any of the other nodes is not expected to move.
             if moved.is_limited || !reported.insert(moved.service) {
                 continue;
             }

@@ -113,8 +113,8 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
 /// Returns the networks that each subnet overlaps, by its index in `all`. Only subnets that the deploy creates get an
 /// entry.
 ///
-/// Each overlap is reported once. If both subnets are new, it is at the one that a script creates, or else at the one
-/// that is written later.
+/// An overlap within `all` is listed at one of its two subnets. If both are new, that is the one that a script creates,
+/// or else the one that is written later.
 fn conflicts(deployment: &StackOnCluster, all: &[DeclaredSubnet]) -> Conflicts {
     let subnets: Vec<Subnet> = all.iter().map(|it| it.subnet).collect();
     let mut conflicts = with_other_stacks(deployment, all);
@@ -205,7 +205,7 @@ fn with_other_stacks(deployment: &StackOnCluster, declared: &[DeclaredSubnet]) -
 }
 
 /// Names the networks of other stacks on the same nodes that overlap `subnet`. It leaves out the `declared` networks,
-/// which the caller compares with each other.
+/// which `conflicts` compares with each other.
 fn overlapping_networks(
     subnet: Subnet,
     declared: &[DeclaredSubnet],

@@ -91,7 +91,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports the subnets that would have too few IP addresses for their services even on a single node.
 fn check_on_any_swarm(stack: &Stack, context: &mut RuleContext) {
-    // With known nodes, `check` counts the addresses exactly.
+    // With known nodes, `check` counts the addresses in the simulation instead.
     if matches!(stack.context.nodes, SwarmNodes::Known { .. }) {
         return;
     }
@@ -172,7 +172,7 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
 
     for mut network in usage.around(specs.services.values(), specs, cluster) {
         // The size of an external network can come from the script or the other stack that creates it. If neither is
-        // known, `network.size` stays Docker's default, and the finding says that it assumes so.
+        // known, `network.size` stays the swarm's default, and the finding says that it assumes so.
         let known_size = if network.has_unknown_subnet(specs) {
             size_in_scripts(&network.name, stack).or_else(|| size_in_neighbor(&network, stack))
         } else {
@@ -189,7 +189,7 @@ fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Reports a network with too few IP addresses. `is_assumed` says that its size is only Docker's default.
+/// Reports a network with too few IP addresses. `is_assumed` says that its size is only the swarm's default.
 ///
 /// A network `is_exhausted` if it is too small even without an update. The finding is milder if only the `surge`
 /// doesn't fit, which is the number of extra addresses that an update needs.
@@ -252,7 +252,7 @@ fn report_location(name: &str, deployment: &StackOnCluster) -> Option<ValueLocat
         })
     };
     let service = stack.services.iter().find(|it| joins(&it.name.value));
-    // No service names the network `ingress`. It is joined by publishing a port.
+    // A service joins the network `ingress` by publishing a port, without naming it.
     let service = service.or_else(|| stack.services.iter().find(|it| !it.ports.is_empty()));
     subnet.or_else(|| network.map(|it| it.name.place)).or_else(|| service.map(|it| it.name.place))
 }

@@ -151,7 +151,7 @@ fn report(
     // Docker deploys services in a random order, so a note says whether the simulation has tried all orders.
     let coverage = context.simulation.and_then(|it| it.search().coverage());
     let is_old_shortage = had_shortage_before(deployment, context);
-    // If a service that has left the stack files still holds a host port, the best help is to remove it.
+    // If the only other holder of the host ports has left the stack files, the best help is to remove it.
     let help = help_with_leftover(&holders, deployment, context).unwrap_or_else(|| {
         tried_help(Shortage::Now, service, deployment, context).unwrap_or_else(|| blame.help.into())
     });

@@ -119,7 +119,7 @@ fn serves(known: &RecognizedImage, service: &Service, call: &ServiceCall) -> boo
     let of_scheme = SCHEMES.iter().find(|(scheme, _)| call.scheme.contains(scheme));
     if let Some(port) = call.port.or(of_scheme.map(|(_, port)| *port)) {
         let program = known.program();
-        // Nothing else uses the ports of a telemetry collector, so any of them identifies it.
+        // Assume that nothing else uses the ports of a telemetry collector, so that any of them identifies it.
         let takes_telemetry = program.is(Telemetry) && program.protocol(port.into()).is_some();
         return takes_telemetry || product.ports.contains(&port.into());
     }

@@ -141,8 +141,8 @@ fn check_change(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCont
     for update in ServiceUpdate::all(diff, stack) {
         let service = update.service;
         let mut lost = UnmountedPath::all(update, stack);
-        // Leave out what is reported elsewhere: data by `data-left-behind`, a nearly correct path by `check`, and
-        // Traefik's file of routes by `traefik-reference-unknown`.
+        // Leave data to `data-left-behind`, a nearly correct path to `check`, and Traefik's file of routes to
+        // `traefik-reference-unknown`.
         lost.retain(|it| {
             !is_lost_data(it, update) && !is_near_miss(it, service) && !is_file_of_routes(it)
         });

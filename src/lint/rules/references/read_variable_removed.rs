@@ -105,7 +105,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             if is_kept || is_dispensable {
                 continue;
             }
-            // The Engine, the shell or the image may still supply the variable.
+            // The Engine, the shell, the image or an unknown setting may still supply the variable. Docker may also
+            // fill it in during the deploy.
             if ALWAYS_SET.contains(&name) || may_be_set(name, service, stack) {
                 continue;
             }

@@ -76,7 +76,7 @@ fn help() -> Help {
 fn check(stack: &Stack, context: &mut RuleContext) {
     for call in context.calls().iter().filter(|it| it.resolution == HostResolution::Missing) {
         // A text that only looks like a host (`is_guess`) needs a port, because `tasks.email` can also be a Python
-        // module. A `Public` name is only shown or compared, so the service doesn't look it up.
+        // module. A `Public` name, such as one for a browser, is not looked up by the service.
         let is_address =
             (!call.is_guess || call.port.is_some()) && call.role != AddressRole::Public;
         if !is_address {

@@ -74,7 +74,7 @@ pub fn needs_compose(stack: &Stack) -> bool {
         .iter()
         .any(|it| text(it.driver.as_ref()) == "bridge" && !is_true(&it.external));
 
-    // A value that violates the schema can also fail to decode, which is a second problem in the same place.
+    // Assume that a problem within the span of an accepted one only follows from that.
     let is_repeated =
         |other: &&StackProblem| accepted.iter().any(|it| it.span.contains(other.span));
     let has_compose_feature = has_bridge || !accepted.is_empty();

@@ -67,7 +67,7 @@ fn spelling_correction(
     path: &str,
     context: &RuleContext,
 ) -> Option<(Sentence, Option<Fix>)> {
-    // If the same path exists in a parent directory, the mistake is the directory and not the spelling.
+    // If the same path exists in a parent directory, assume that the mistake is the directory and not the spelling.
     let stack = context.stack().filter(|_| path_in_parent(context).is_none())?;
     let neighbors = similar_names(span, context)?;
     let meant = meant_name(path, &neighbors, stack)?;
@@ -201,7 +201,7 @@ pub(super) fn content(
 /// Describes a reference to a network, volume, secret or config that the stack does not declare.
 ///
 /// If `name` looks like a typo of one of the `declared_names`, the fix corrects it. Otherwise, it adds a declaration.
-/// There is no fix if the user may have meant something else.
+/// Some cases get no fix, such as a name with a variable, or a network in whose place another may be meant.
 pub(super) fn undeclared(
     span: Span,
     object: Object,
@@ -218,7 +218,7 @@ pub(super) fn undeclared(
 
     let section = format!("{}s", object.word());
     let is_network = object == Object::Network;
-    // The name of a network that exists in the swarm, or that another stack uses, is no typo.
+    // Assume that the name of a network that exists in the swarm, or that another stack uses, is no typo.
     let is_shared = is_network && is_shared_network(name, context);
     let meant = nearest_object(name, declared_names).filter(|_| !is_shared);
     // `db_password` and `mq_password` are spelled alike, but suggesting one for the other would hand the service the

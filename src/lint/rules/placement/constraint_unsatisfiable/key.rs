@@ -31,7 +31,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
     }
 }
 
-/// Reports the unknown key of a constraint, with a fix if it looks like a misspelling of a valid one.
+/// Reports the unknown key of a constraint, and suggests a valid one if it looks like a misspelling.
 fn report(parsed: &ParsedConstraint, stack: &Stack, context: &mut RuleContext) {
     let key = &parsed.constraint.key_part;
     let meant = intended_key(&key.text);

@@ -123,7 +123,7 @@ fn is_missing_file(variable: &str, path: &str, service: &Service, stack: &Stack)
     if may_exist(service, path) {
         return false;
     }
-    // A path on the machine that deploys, such as `/Users/me/db_password.txt`, doesn't exist in the container.
+    // Assume that the container lacks a path of the machine that deploys, such as `/Users/me/db_password.txt`.
     if variable.ends_with("_FILE") && is_of_client(path, service, stack) {
         return true;
     }
@@ -187,8 +187,7 @@ fn report_without_value(
         .help("use the path of a Docker secret");
 }
 
-/// Reports that the file which `variable` names is missing, with a fix if the service has a secret that is probably
-/// meant.
+/// Reports that the file which `variable` names is missing, and suggests the service's secret if one is probably meant.
 fn report(
     service: &Named<Service>,
     variable: &Variable,
@@ -240,8 +239,8 @@ fn meant_path(
         return Some(secret_path(secret));
     }
 
-    // If a well-known image has one `_FILE` variable and one secret, they belong together. Their names then only have
-    // to end in the same word, as `db_password` and `postgres_password` do.
+    // If a service with a well-known image has one `_FILE` variable and one secret, they probably belong together. The
+    // two file names then only have to end in the same word, as `db_password` and `postgres_password` do.
     let files = service.environment.iter().filter(|it| it.name.ends_with("_FILE"));
     let is_only_pair = service.secrets.len() == 1
         && files.count() == 1
@@ -363,10 +362,10 @@ fn absolute_paths(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// Whether a script works without a file at `path`: it tests for the file, creates it, or goes on without it.
+/// Whether a script may work without a file at `path`, for example because it tests for the file or creates it.
 fn is_optional(path: &str, script: &str) -> bool {
     script.match_indices(path).take(Limit::ServicePaths.most()).any(|(at, _)| {
-        // These are the parts of the same command before and after the path.
+        // `before` is the start of the command with the path. `after` is its rest, and goes on past `|` and `||`.
         let before = script[..at].rsplit([';', '&', '|', '(', '\n']).next().unwrap_or_default();
         let after = script[at + path.len()..]
             .split([';', '&', '\n'])
@@ -448,7 +447,7 @@ fn is_unmounted(variable: &str, path: &str, service: &Service, stack: &Stack) ->
         return false;
     }
 
-    // If `POSTGRES_PASSWORD` is set too, the program ignores the file or stops for that reason. A variable with an
+    // If `POSTGRES_PASSWORD` is set too, the program may ignore the file, or stop for that reason. A variable with an
     // unknown name might be that one.
     let plain_variable = variable.strip_suffix("_FILE").map(|it| it.trim_end_matches('_'));
     let has_both = service.environment.iter().any(|it| Some(it.name.as_str()) == plain_variable);
