@@ -216,8 +216,8 @@ impl<'a> Layout<'a> {
     }
 }
 
-/// Removes and returns the findings that ignore comments (`directives`) silence, and marks the rule names in those
-/// comments as used.
+/// Removes and returns the findings that ignore comments (`directives`) silence, and marks the rule names that silence
+/// them as used.
 pub fn silence(
     directives: &mut [Directive],
     line_of: impl Fn(Span) -> usize,

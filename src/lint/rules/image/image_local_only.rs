@@ -168,7 +168,8 @@ fn push_help(name: &str) -> String {
 /// Detects an image that is rebuilt under the same tag, such as `shop:latest`, and never pushed. Swarm then sees no
 /// change, and keeps the old tasks.
 ///
-/// Returns what builds it, as the subject of a message, or `None` if the service may get the new image anyway.
+/// Returns what builds it, as the subject of a message, or `None` if there is no such build, or if the service may get
+/// the new image anyway.
 fn builder_without_update(
     service: &Named<Service>,
     image: &Text,
@@ -176,8 +177,8 @@ fn builder_without_update(
     context: &RuleContext,
 ) -> Option<&'static str> {
     let builds = &stack.context.builds;
-    // If another script builds the image and the service can run on several nodes, the caller reports instead that
-    // they cannot pull it. Pushing it solves both problems.
+    // If another script builds the image and the service can run on several nodes, it matters more whether they can
+    // pull it, which the caller checks next.
     let can_move = || stack.context.nodes.has_several_nodes_for(service) == HoldsOnNodes::Yes;
     // A service "misses" a build if the image is not pushed, and no command updates the service.
     let builder = if builds.misses(image, &service.name) {
@@ -223,7 +224,7 @@ fn may_differ_per_build(variable: &str, context: &RuleContext) -> bool {
     // shell's own variables, such as `HOME`, are the same in each run.
     let is_computed =
         context.surroundings.gives_variable(variable) && !OF_SHELL.contains(&variable);
-    // A secret stays the same between builds, even with a name such as `DEPLOY_TOKEN`.
+    // Assume that a secret stays the same between builds, even with a name such as `DEPLOY_TOKEN`.
     !is_secret_name(variable)
         && (is_computed || variable.split('_').any(|it| OF_BUILD.contains(&it)))
 }

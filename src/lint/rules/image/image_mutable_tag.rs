@@ -55,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some((written, image)) = parsed_image_reference(service) else { return };
     let Some(tag) = &image.tag else { return };
-    // A digest pins the image, and `image-latest-tag` already reports `latest`.
+    // A digest pins the image, and `latest` is left to `image-latest-tag`.
     if image.digest.is_some() || tag.text == "latest" {
         return;
     }

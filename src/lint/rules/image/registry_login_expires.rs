@@ -108,7 +108,7 @@ fn is_for(login: &ScriptLogin, image: &Text) -> bool {
     if !login.registry.is_empty() {
         return login.registry == host;
     }
-    // Both are variables, as in `docker login $REGISTRY` and `image: $REGISTRY/shop`, so assume that they are the same.
+    // Both are unknown, as in `docker login $REGISTRY` and `image: $REGISTRY/shop`, so assume that they are the same.
     if FieldValue::of(image).is_unknown() && host.starts_with('$') {
         return true;
     }
@@ -120,10 +120,10 @@ fn is_for(login: &ScriptLogin, image: &Text) -> bool {
             let is_registry = host.starts_with("registry.") || host.contains("gitlab.");
             is_registry && !super::registry_login_needed::PUBLIC.contains(&host)
         }
-        // Any other job token is GitHub's.
+        // Assume that any other job token is GitHub's.
         Some(Expiry::JobToken(_)) => host == "ghcr.io",
         Some(cloud) => cloud.is_of_cloud_registry(host),
-        // A lasting login can be for any registry, so it might replace one that expires.
+        // A login that isn't known to expire can be for any registry, so it might replace one that expires.
         None => true,
     }
 }

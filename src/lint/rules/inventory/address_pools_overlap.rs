@@ -111,8 +111,8 @@ fn check_default_pool(deployment: &StackOnCluster, context: &mut RuleContext) {
         return;
     }
 
-    // Swarm gives `10.0.0.0/24` to the ingress network, and the next subnets to the overlay networks, one each. So it
-    // uses `10.0.N.0/24` for each N in `first..=last`.
+    // Swarm gives `10.0.0.0/24` to the ingress network, and the next subnets to the overlay networks, one each. So
+    // assume that it uses `10.0.N.0/24` for each N in `first..=last`.
     let ingress = cluster.networks.iter().flatten().find(|it| it.name.value == "ingress");
     // If the inventory has the ingress network's real subnet, there is no need to guess that it has N = 0.
     let first = usize::from(ingress.is_some_and(|it| it.subnet.is_some()));

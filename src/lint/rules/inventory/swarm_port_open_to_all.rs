@@ -114,8 +114,8 @@ fn check_public_rule(rule: &Allow, internal_ports: &[Ports], context: &mut RuleC
         let doubt = if has_docker_api { Assumption::Likely } else { Assumption::Possible };
         let mut draft = context.draft().assuming_if(lacks_source, doubt);
         if lacks_source && !has_docker_api {
-            // An inventory that uses `open_ports` has this for every port of every node. All these findings get the
-            // same empty key, which combines them into one.
+            // An inventory that uses `open_ports` can have this for each Swarm port of each node. All these findings
+            // get the same empty key, which combines them into one.
             draft = draft.caused_by(SharedCause {
                 key: String::new(),
                 affected: list,

@@ -126,7 +126,7 @@ fn at_calls(stack: &Stack, context: &mut RuleContext) {
         service.hostname.is_some()
             || service.networks.iter().flat_map(|it| &it.value).any(|it| !it.aliases.is_empty())
     };
-    // A name can only clash through another stack, an alias or a `hostname`.
+    // Assume that a name can only clash through another stack, an alias or a `hostname`.
     if stack.neighborhood().is_alone() && !stack.services.iter().any(has_alias) {
         return;
     }
@@ -358,7 +358,7 @@ fn report_shared_name(
     }
     finding.service = Some(service.name.value.clone());
 
-    // An alias that no known service calls can simply be removed.
+    // An alias that no known service calls can probably be removed.
     let advice = if call.is_none() && is_alias {
         "keep this alias in only one stack; callers of the others then need full names"
     } else {

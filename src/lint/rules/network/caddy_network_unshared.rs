@@ -142,7 +142,8 @@ impl ShortName<'_> {
 }
 
 /// Returns the entries of Caddy's `CADDY_INGRESS_NETWORKS` or `--ingress-networks` that it won't find, because they
-/// have a network's key in the stack file (`edge`) instead of its name in the swarm (`shop_edge`).
+/// have a network's key in the stack file (`edge`) instead of its name in the swarm (`shop_edge`). Only the networks
+/// that `stack` has count.
 fn short_names<'a>(proxy: PeerService, stack: &'a Stack) -> Vec<ShortName<'a>> {
     let declared = stack.networks.iter().map(|it| it.name.as_str()).chain([DEFAULT_NETWORK]);
     let shared: Vec<_> = declared.filter(|it| proxy.is_on(it, stack)).collect();

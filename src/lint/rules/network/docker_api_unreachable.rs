@@ -82,7 +82,8 @@ const SETTINGS: &[&str] = &["dockerendpoint", "dockerhost", "dockerurl", "swarme
 /// managers' port 2377.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for call in context.calls_of(service).iter().filter(|it| is_for_docker(it)) {
-        // In a container, `127.0.0.1` is not the node. It only works if the container runs a daemon or a tunnel itself.
+        // Except on the network `host`, `127.0.0.1` is not the node. It only works if the container runs a daemon or a
+        // tunnel itself.
         let is_own = call.is_loopback() && call.resolution == HostResolution::Itself;
         let message = if is_own && !may_serve_api(service) {
             format!(

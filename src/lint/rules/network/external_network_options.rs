@@ -55,8 +55,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports each option of an external network, such as `internal: true`. The deploy does not create such a network, so
-/// the options have no effect.
+/// Reports `attachable`, `driver_opts`, `internal` and a subnet in `ipam` on an external network. The deploy does not
+/// create such a network, so the options have no effect.
 fn check(stack: &Stack, context: &mut RuleContext) {
     for network in stack.networks.iter().filter(|it| is_true(&it.external)) {
         for (key, place) in options(network) {

@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
 /// IP address, which no container has.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     for call in context.calls_of(service) {
-        // ZooKeeper has no such option, but listens on its own entry in the list of servers.
+        // ZooKeeper listens for its peers on its own entry in the list of servers.
         let is_own_entry = || {
             own_zookeeper_entry(service)
                 .is_some_and(|(list, host)| list.place == call.place && host == call.host)

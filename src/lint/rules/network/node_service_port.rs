@@ -79,7 +79,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             continue;
         };
 
-        // Only a harmful port is a warning. That needs the routing mesh, which publishes the port on every node.
+        // Only a port in the routing mesh can be a warning, because the mesh publishes it on every node.
         let is_ingress = !FieldValue::of(&port.mode).may_be(|it| it == "host");
         let is_harmful = match *number {
             // This either locks users out of SSH or breaks the service, depending on the version.

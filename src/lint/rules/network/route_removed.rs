@@ -85,12 +85,13 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let stack = deployment.stack;
     // Each group has the lost addresses with one cause, and gets one finding.
     for mut routes in unexplained(&change.routes, |it| it == RouteEvent::Goes) {
-        // A route needs no warning if this deploy reverts the recent one that added it, as after a mistyped host name.
+        // A route may need no warning if this deploy reverts the recent one that added it, as after a mistyped host
+        // name.
         routes.retain(|it| !change.running.reverts.excuse(it, &change.routes, diff.name));
         let Some(&first) = routes.first() else { continue };
         let Some(span) = first.span(diff, stack) else { continue };
 
-        // A loss is uncertain if it depends on a proxy or a middleware that was not read.
+        // A loss is uncertain if a router for the address remains, but Traefik may not read its labels.
         let is_certain = routes.iter().any(|it| it.certain);
         let verb = if is_certain { "will" } else { "might" };
 

@@ -86,8 +86,8 @@ fn check_added_label(service: &Named<Service>, stack: &Stack, context: &mut Rule
     if labels.tree.has("swarm") {
         return;
     }
-    // A service needs no domain from the tool if it has a router of its own, may have one in a label with an unknown
-    // name (`is_open`), or has `traefik.enable=false`.
+    // Assume that a service needs no domain from the tool if it has a router of its own, may have one in a label with
+    // an unknown name (`is_open`), or has `traefik.enable=false`.
     if labels.router().is_some() || labels.is_open || labels.is_off() {
         return;
     }

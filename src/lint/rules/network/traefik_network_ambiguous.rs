@@ -86,7 +86,7 @@ pub(crate) const RULE: Rule = Rule {
 /// Traefik should use. Labels or options that are partly unknown (`is_open`) might say so.
 fn check(stack: &Stack, context: &mut RuleContext) {
     // An option such as `--providers.swarm.network=public` chooses the network for all services. Unknown options only
-    // count as that if some provider is in sight. Otherwise, `knows_provider` below weakens the finding.
+    // count as that if some provider is in sight. If no proxy has one, `knows_provider` below weakens the finding.
     let may_have_default = |proxy: &TraefikProxy| {
         let providers = proxy.options.below("providers");
         let may_have_more_options = proxy.is_open && !providers.is_empty();

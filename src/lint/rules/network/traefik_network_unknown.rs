@@ -133,8 +133,8 @@ fn has_no_choice(service: &Service, wanted: &str, stack: &Stack) -> bool {
     };
     let [key] = attached_network_keys(service)[..] else { return false };
     if is_traefik(service) {
-        // The option applies to all routed services. If this stack has none, it is meant for those of other stacks,
-        // whose networks aren't checked here.
+        // The option applies to all routed services. If this stack has none, it is probably meant for those of other
+        // stacks, whose networks aren't checked here.
         let has_router = |other| labels_of(other, stack).is_some_and(|it| it.router().is_some());
         let mut routed = stack
             .services

@@ -49,7 +49,7 @@ pub(super) fn check(
     let Some(reader) = Server::of(new, &files) else { return };
 
     let running = diff.running.service(&change.name);
-    // If the running release has never started, the dump is from the one before it.
+    // If the running release has never worked, assume that the dump is from an earlier one.
     let last_working = running.and_then(before_failed_release);
     let changes_image =
         change.fields.iter().any(|it| it.path == "TaskTemplate.ContainerSpec.Image");
@@ -64,8 +64,8 @@ pub(super) fn check(
         return;
     };
 
-    // The failure is not certain if the running version has never worked, which makes the writer a guess, if settings
-    // that we cannot see may turn dumps off, or if either server has no replicas.
+    // Even if the formats certainly clash, the failure is not certain if the running version has never worked, which
+    // makes the writer a guess, if settings that we cannot see may turn dumps off, or if either server has no replicas.
     let has_never_worked = running.is_some_and(|it| it.versions().has_never_worked());
     let is_certain = failure == DumpFailure::Certain
         && !has_never_worked
@@ -107,8 +107,9 @@ struct Server<'a> {
 }
 
 impl<'a> Server<'a> {
-    /// Reads the settings that decide how the Redis or Valkey in `spec` stores its data. Returns `None` if its version
-    /// is unknown, or if it isn't known to keep its dumps in a lasting mount at `/data`.
+    /// Reads the settings that decide how the Redis or Valkey in `spec` stores its data. Returns `None` if a bare
+    /// digest or a variable may hide its version, or if it isn't known to run a server that keeps its dumps in a
+    /// lasting mount at `/data`.
     ///
     /// `files` are the config files that the service mounts after the deploy. They are used for an old spec too,
     /// because a spec doesn't have their contents.
@@ -146,7 +147,7 @@ impl<'a> Server<'a> {
     }
 
     /// Says how sure it is that this Redis or Valkey fails to load the dump of the earlier server `writer`. Returns
-    /// `None` if it doesn't load that dump, or can read it.
+    /// `None` if no failure is expected, as when it doesn't load that dump, or can read it.
     fn failure(&self, writer: &Self) -> Option<DumpFailure> {
         let has_same_place = self.storage == writer.storage
             && self.value("dbfilename") == writer.value("dbfilename");

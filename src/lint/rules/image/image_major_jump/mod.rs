@@ -317,7 +317,7 @@ fn report<'f>(
     let outcome = if *may_work { "might not" } else { "will not" };
     let message = format!("{product} {is} {outcome} start with data from {product} {was}");
     // `skipped` is a version through which the program can upgrade its own data, and `finalized_by` a command that
-    // completes such a step. Without such a version, only a dump gets the data across.
+    // completes such a step. Without such a version, the help suggests a dump.
     let help = match (skipped, finalized_by) {
         (Some(step), Some(command)) => {
             format!("deploy {product} {step} first, and upgrade the data with `{command}`").into()

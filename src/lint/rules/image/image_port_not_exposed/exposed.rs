@@ -13,8 +13,7 @@ use crate::rules::framework::rule::RuleContext;
 pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(config) = stack.images.config(service) else { return };
     let exposed: Vec<String> = config.tcp_ports().map(|it| it.to_string()).collect();
-    // The table of well-known programs is more reliable than `EXPOSE`. If it has all ports of this image,
-    // `served::check_own` checks the labels.
+    // The table of well-known programs is more reliable than `EXPOSE`, so skip an image if the table has all its ports.
     let is_listed = recognized_image(service)
         .is_some_and(|it| !it.is_copy() && it.program().other_ports.is_some());
     // An image without `EXPOSE` says nothing about its ports.

@@ -35,7 +35,8 @@ pub(super) fn read(diff: &Diff, stack: &Stack, disk: &dyn Files) -> BTreeMap<Str
 }
 
 /// Returns the texts of the files that a service mounts from the repository, so that they can be searched for a port.
-/// Of a mounted directory, it reads only the files that look like settings, and no subdirectories.
+/// Of a mounted directory, it reads only the files that look like settings, and no subdirectories. `MAX_FILES` and
+/// `MAX_SIZE` limit what is read.
 fn of_service(service: &Service, stack: &Stack, disk: &dyn Files) -> Vec<String> {
     let mut paths = Vec::new();
     for mount in ContainerMounts::of(service, stack).all {

@@ -185,12 +185,12 @@ impl<'a> StackComparison<'a> {
         let after: Vec<_> =
             calls.iter().filter_map(|it| PortUse::of_call(it, caller, self.stack)).collect();
         let Some(earlier) = self.edited.get(&*id.service).filter(|_| self.is_own(id)) else {
-            // The caller is not edited, so it used the same ports before.
+            // The caller is not edited, or is in another stack, so assume that it used the same ports before.
             return ports.mismatches(&after, &after);
         };
 
         // Addresses can be in config files too. `mounting` is a version of the caller that mounts the earlier files,
-        // and `stack` has their contents.
+        // and `stack` has their contents. If those are unknown, the current contents stand in for them.
         let (mounting, stack) = self.earlier_mounts(&id.service).unwrap_or((earlier, self.stack));
         let mut earlier_calls = calls::unresolved(earlier, mounting, stack);
         // The earlier calls are not resolved, so only their host tells that they went to this server.
@@ -202,8 +202,8 @@ impl<'a> StackComparison<'a> {
     /// Whether a connection that seems to miss the server's port may still work, so that the `mismatch` must not be
     /// reported. For example, a mounted file may make the server listen on that port too.
     ///
-    /// `port_use` is the connection, `listener` the port that the server is known to open, and `old_port` the one on
-    /// which both agreed before the change. `update` is `None` for a server in another stack.
+    /// `port_use` is the connection, `listener` the port that the server seems to open, and `old_port` the one on which
+    /// both agreed before the change. `update` is `None` for a server in another stack.
     fn may_answer(
         &self,
         mismatch: &PortMismatch,
@@ -248,7 +248,7 @@ impl<'a> StackComparison<'a> {
             return true;
         }
         // So may an image that exposes it, unless a setting replaces that port: with `EXPOSE 80` and `PORT=8080`, port
-        // 80 is closed.
+        // 80 is taken to be closed.
         let Some(image) = self.stack.images.config(server) else { return false };
         let exposes = |port: u32| image.tcp_ports().any(|it| it == port);
         let replaces_exposed_port = is_stated && !exposes(*old_port);
@@ -273,8 +273,8 @@ impl<'a> StackComparison<'a> {
             return false;
         }
 
-        // Any other port is closed only if all settings that could open it have been read. The mounted files were read
-        // if the known port comes from one of them, or if `mounted_files` has their texts.
+        // Any other port is closed only if all settings that could open it have been read. The mounted files count as
+        // read if the known port comes from one of them, or if `mounted_files` has their texts.
         let is_from_config = matches!(source, ListenerSource::Config { .. });
         let has_mounted_files =
             || self.mounted_files.get(&server.name.value).is_some_and(|it| !it.is_empty());

@@ -56,8 +56,8 @@ pub(super) fn check_own(service: &Named<Service>, stack: &Stack, context: &mut R
             .at_least(Severity::Warning);
     }
 
-    // A spare published port does no harm. It is only reported if clients have no other way in: no route, and no other
-    // published port that works.
+    // A spare published port does no harm. It is only reported if the service has no Traefik label with a port, and no
+    // other published TCP port that may work.
     if routed.is_empty()
         && let Some(target) = dead_target(service, program)
     {
@@ -184,7 +184,7 @@ fn routed_dashboard_port(service: &Named<Service>, stack: &Stack) -> Option<Valu
     let routers = view.entry(&service.name)?.definitions(TraefikSection::Routers);
 
     // A router that only redirects, as from HTTP to HTTPS, never uses the port. Its `parts` are the router itself,
-    // followed by the middlewares and services that it names.
+    // followed by the middlewares and services that it uses.
     let forwarding = routers
         // A label with an unknown name could change the router.
         .filter(|router| !router.object.is_open)

@@ -66,8 +66,8 @@ fn judge_range(word: &str) -> Option<MatchedClients> {
         // `0.0.0.0/0` is meant to match everyone, and loopback traffic doesn't pass the mesh.
         address if range.prefix_len() == 0 || address.is_loopback() => None,
         _ if range.contains(&MESH) => {
-            // The default ingress network is `10.0.0.0/24`. A filter for no more than that is deliberate, whereas
-            // `10.0.0.0/8` includes it by accident.
+            // The default ingress network is `10.0.0.0/24`. A filter for no more than that is probably deliberate,
+            // whereas `10.0.0.0/8` includes it by accident.
             (range.prefix_len() < 24).then_some(MatchedClients::Everyone)
         }
         // Docker's overlay and bridge networks get such addresses by default, so these are probably other containers.
@@ -177,7 +177,8 @@ fn of_traefik(
 }
 
 /// Returns the filter of a Traefik middleware that allows clients by the address of their connection, as with
-/// `ipallowlist.sourcerange=10.0.0.0/8`. Returns `None` if the routing mesh doesn't affect it.
+/// `ipallowlist.sourcerange=10.0.0.0/8`. Returns `None` unless it has such a list, and the routing mesh is known to
+/// break it.
 fn allow_list(middleware: &TraefikNode) -> Option<AddressFilter<'_>> {
     let kind = ["ipallowlist", "ipwhitelist"].iter().find_map(|it| middleware.child(it))?;
     let list = kind.child("sourcerange").filter(|it| !it.is_unknown())?;

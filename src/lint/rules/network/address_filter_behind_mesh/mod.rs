@@ -85,8 +85,8 @@ const ADMIN_PORTS: &[u32] = &[2019, 8080];
 
 /// Returns the IP filters in the stack's Traefik and Caddy labels, each with the proxy that applies them.
 ///
-/// If the swarm has several proxies of one kind, their labels are skipped, because the findings depend on the ports of
-/// the one that applies them.
+/// A proxy of this stack is preferred to those of other stacks. If that leaves several of one kind, their labels are
+/// skipped, because the findings depend on the ports of the one that applies them.
 fn label_filters(stack: &Stack) -> Vec<(PeerService<'_>, Vec<AddressFilter<'_>>)> {
     let mut of_labels = Vec::new();
     if let [proxy] = PeerService::find(stack, ProxyKind::Traefik)[..] {

@@ -27,7 +27,7 @@ pub(super) fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleC
             );
             context
                 .draft()
-                // Unlike with most invalid values, the route still works.
+                // The route still works, only without sticky sessions.
                 .downgrade_to(Severity::Warning)
                 .with_failure_scope(FailureScope::Nothing)
                 .report(sticky.name_at.place, message)
