@@ -98,8 +98,8 @@ impl<'a> OverindentedEntries<'a> {
 
         let message = format!("{} is under {neighbor}, not next to it", backticked(&first.text));
         let finding = context.report(first.span, message);
-        // If the keys have slipped under a top-level key such as `services`, Docker took the name of a section for that
-        // of a service.
+        // If the entries are directly under a top-level key such as `services`, Docker may have taken the name of a
+        // section for that of a service.
         if self.neighbor.depth() == 1 {
             finding.service = None;
         }
@@ -224,8 +224,8 @@ fn is_foreign(entry: &Entry, container: &YamlCursor, path: &[&str]) -> bool {
         }
         // In a section such as `services`, each value should be empty or look like a definition.
         Some(Keys::NamesOf(record)) => !node.is_null() && !has_mostly_keys_of(record, node),
-        // Any key is valid here, as in `environment`. But an `image` stands out if the enclosing mapping has none, and
-        // so does a value that is a list or a mapping.
+        // The schema lists no keys here, as in `environment`. But an `image` stands out if the enclosing mapping has
+        // none, and so does a value that is a list or a mapping.
         None if key == "image" => container.container().is_some_and(|it| it.get(key).is_none()),
         None => node.as_map().is_some() || node.as_list().is_some(),
     }

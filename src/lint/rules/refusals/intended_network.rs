@@ -19,8 +19,8 @@ impl<'a> IntendedNetwork<'a> {
     /// Finds the networks that the services on the `undeclared` one should use instead, to reach the services that they
     /// call. For example, `web` is on an undeclared `data`, but calls `db`, which is on `backend`.
     ///
-    /// Returns `None` if declaring a new network would do: its users call each other, or reach all services that they
-    /// call in another way.
+    /// Returns `None` if its users call each other, so that declaring it would do, or if no other network would repair
+    /// a call.
     pub(super) fn instead_of(undeclared: &str, context: &RuleContext<'a>) -> Option<Self> {
         let stack = context.stack()?;
         let mut found = Self { keys: BTreeSet::new(), called: BTreeSet::new() };

@@ -27,7 +27,7 @@ pub(super) fn of_compose(
 ) -> FindingWording {
     let fix = context.editable_entry_at(span).and_then(|site| match instead {
         UnsupportedKeyAdvice::Write(_) => moved(&site, key),
-        // Only the user can decide to lose the effect of a key. With the value `false`, it has none.
+        // Only the user can decide to lose the effect of a key. Assume that it has none with the value `false`.
         UnsupportedKeyAdvice::Lose(_) if site.node().as_bool() != Some(false) => None,
         _ => Patch::risky(site.remove(), format!("remove {}", backticked(key))),
     });
@@ -42,7 +42,7 @@ pub(super) fn of_compose(
 }
 
 /// Returns a fix that moves a key of a service to the path where it means the same in Swarm, such as `mem_limit` to
-/// `deploy.resources.limits.memory`. Returns `None` if there is no such path.
+/// `deploy.resources.limits.memory`. Returns `None` if there is no such path, or if the entry can't be moved.
 fn moved(site: &YamlCursor, key: &str) -> Option<Fix> {
     // The entry has to be at `services.NAME.KEY`, with its value on one line.
     if site.depth() != 3 || !site.is_single() {

@@ -64,7 +64,7 @@ impl<'a> KeyHome<'a> {
     pub(super) fn likeliest(site: &YamlCursor<'a>) -> Vec<Self> {
         let Some(key) = site.key() else { return Vec::new() };
 
-        // Search below each enclosing mapping, up to the service or other object that has the key.
+        // Search below each enclosing mapping, going outwards until a list or a section such as `services` is reached.
         let bases = successors(site.up(), YamlCursor::up).map_while(|base| {
             let path = path_of(&base);
             Some((record_at(&path)?, base, path))

@@ -137,7 +137,7 @@ fn at_top_level(key: &str, site: &YamlCursor) -> Option<String> {
     let name = backticked(key);
     let value = site.node();
 
-    // A key that only holds an anchor for reuse, as in `defaults: &defaults`, needs the prefix `x-`.
+    // Assume that a key with an anchor, as in `defaults: &defaults`, only exists for reuse. It needs the prefix `x-`.
     if site.has_anchor() {
         return Some(format!("rename {name} to {}, which Docker ignores", extension(key)));
     }

@@ -69,8 +69,8 @@ const VARIABLES: &[&str] = &[
 /// The smallest `memlock` limit that can hold a heap, in bytes.
 const SMALLEST_HEAP: i64 = 128 << 20;
 
-/// Reports Elasticsearch or OpenSearch if a variable or an option turns on `bootstrap.memory_lock`, but the container
-/// isn't allowed to lock its heap.
+/// Reports a service that turns on `bootstrap.memory_lock` of Elasticsearch or OpenSearch with a variable or an option,
+/// but has no ulimit or capability that lets it lock its heap.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let mut values = VARIABLES.iter().filter_map(|it| known_env_value(service, it));
     let words = execution::command_words(service);

@@ -90,7 +90,7 @@ fn check(_: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         format!("{} now deploys to {new} instead of {old}{doubt}", backticked_path(&moved.script));
     context
         .draft()
-        // An ignore comment has to name the new destination, so that it can't hide a later move.
+        // An ignore comment that names the new destination doesn't hide a later move to another one.
         .with_acceptance_keys([moved.new.as_deref().unwrap_or("default")])
         .report(span, message)
         .note("The services will keep running in the old swarm, and their data stays there.")

@@ -156,8 +156,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
 
 /// Returns the message about a pending task of the service `name`, and the words that say when to restart the service.
 ///
-/// Swarm *forgets* a pending task when a deploy gives its service a new version number: the scheduler doesn't retry it.
-/// If `all_slots_run`, every replica has a running task, so the pending one belongs to an update that is stuck.
+/// Swarm can *forget* a pending task when a deploy gives its service a new version number: the scheduler doesn't retry
+/// it. If `all_slots_run`, every replica has a running task, so the pending one belongs to an update that is stuck.
 fn describe(name: &str, task: &RunningTask, all_slots_run: bool) -> (String, &'static str) {
     if all_slots_run {
         (

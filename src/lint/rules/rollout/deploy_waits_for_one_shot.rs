@@ -70,7 +70,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         stack.services.iter().filter(|it| !may_be_job(it) && known_replica_count(it) != Some(0))
     {
         let is_never_restarted = service.restart_condition().is(|it| it == "none");
-        // If Swarm restarts the service even after it succeeds, `one-shot-repeated` reports that.
+        // Leave a service that Swarm may restart even after it succeeds to `one-shot-repeated`.
         if !is_never_restarted && !restarts_on_failure(service) {
             continue;
         }

@@ -56,7 +56,7 @@ pub(crate) const RULE: Rule = Rule {
 };
 
 /// Reports a health check that connects to `localhost` on a port that is not the target of a published one. The
-/// published ports show where the application listens, so a service without any is skipped.
+/// published ports suggest where the application listens, so a service without any is skipped.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let targets: Vec<u32> = published_targets(service).map(|it| it.value).collect();
     if targets.is_empty() {

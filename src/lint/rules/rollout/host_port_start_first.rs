@@ -73,8 +73,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let nodes = &stack.context.nodes;
     // A global service, or one that is pinned to one node, has no spare node in any swarm.
     let is_certain = blocked(service).is_some();
-    // Otherwise, the stack's files may suggest that only one node can run the service, or that its replicas occupy all
-    // that can.
+    // Otherwise, without an inventory, it may be likely that only one node can run the service, or that its replicas
+    // occupy all that can.
     let assumption = match known_replica_count(service).filter(|it| *it > 0) {
         _ if is_certain => None,
         Some(_) if nodes.probably_confine(service) => Some(Assumption::OneNode),

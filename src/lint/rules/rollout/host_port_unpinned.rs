@@ -113,8 +113,8 @@ fn on_known_nodes(
         return;
     }
 
-    // If the port can't move with the running spec, mark the finding as caused by this change. Nothing else would show
-    // that: a running swarm has no earlier findings, and a removed constraint leaves no changed line.
+    // If the port can't move with the running spec, mark the finding as caused by this change. The later comparison
+    // with the swarm could miss that, because a removed constraint leaves no changed line.
     let is_added = running.is_some_and(|it| !can_move_port(&it.spec, running, cluster));
     let origin = if is_added { FindingOrigin::Change } else { FindingOrigin::State };
     let node = current_node(spec, running, cluster).and_then(|it| cluster.node(it));

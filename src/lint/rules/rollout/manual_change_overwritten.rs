@@ -102,7 +102,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports the settings that someone has changed with `docker service update`, and that the deploy will overwrite.
+/// Reports the settings that the deploy will overwrite, if they seem to come from `docker service update`.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     // A step of the deploy that we cannot follow might have set these values.
     if !deployment.stack.unknown.reaches_docker_unchanged() {

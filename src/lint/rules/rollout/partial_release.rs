@@ -18,8 +18,8 @@ use crate::rules::rollout::prospect::down_callee;
 use crate::rules::shared::order::Dependencies;
 
 impl PartialRelease {
-    /// Works out which changed services can be deployed on their own, for a stack whose full deploy would harm a
-    /// failing one. `keys` has those services, and `obstacle` says why another is left out.
+    /// Works out which changed services can be deployed on their own, if a failing one holds up the full deploy. `keys`
+    /// has those services, and `obstacle` says why another is left out.
     ///
     /// Returns `None` if there is no other service to release.
     pub(super) fn of(diff: &Diff, stack: &Stack, context: &RuleContext) -> Option<Box<Self>> {

@@ -88,8 +88,8 @@ pub(super) fn down_callee(caller: &str, diff: &Diff, context: &RuleContext) -> O
         .find(|it| it != caller && is_down(it) && !is_changed(it))
 }
 
-/// Returns the help for a crashing service if one that it depends on, such as its database, is down. Its own version is
-/// then an unlikely cause.
+/// Returns the help for a crashing service if one that it depends on, such as its database, is down and the deploy
+/// leaves that as it is. Its own version is then an unlikely cause.
 pub(super) fn help_for_down_callee(
     change: &Change,
     diff: &Diff,

@@ -119,8 +119,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
             continue;
         };
 
-        // A *prospect* is something in the deploy that might let the same version work this time, such as a new
-        // database that it needs.
+        // A *prospect* is something in the deploy or the swarm that might let the same version work this time, such as
+        // a new database that it needs.
         let prospect = RecoveryProspect::find(change, diff, context);
         let is_likely_fixed = prospect.as_ref().is_some_and(|it| it.is_likely_fix);
 
@@ -182,7 +182,7 @@ fn trouble_of_new_tasks(change: &Change, context: &RuleContext) -> Option<Troubl
         }
         _ => format!("this version of {name} has failed before"),
     };
-    // `swarm-plan watch` would only explain the running version, which need not be the one that failed.
+    // The running version need not be the one that failed, so list all tasks instead of suggesting `swarm-plan watch`.
     let tasks = SuggestedCommand::docker(&context.swarm_selection(), "service ps --no-trunc")
         .argument(&change.name);
     let help = format!("run `{tasks}` to see why; {IF_FIXED}");

@@ -117,7 +117,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         .draft()
         .assuming_if(database.is_none() || is_built(service, stack), Assumption::Likely)
         .report(order, message);
-    // A program without a lock on its files, such as Redis, does start. It then damages the data instead of failing.
+    // A program that doesn't keep its files locked, as with Redis or SQLite, does start. It may then damage the data.
     let starts = database.as_ref().is_none_or(starts_on_used_data);
     finding.add_facts(starts.then_some(FindingFact::OnlyDamagesData));
     finding
@@ -284,7 +284,7 @@ fn report_shared(
     let finding =
         context.draft().assuming_if(!is_certain, Assumption::Likely).report(place, message);
     finding.service = Some(service.name.value.clone());
-    // `starts` means that the program takes no lock on its files, so the second copy doesn't fail.
+    // `starts` means that the program doesn't keep its files locked, so the second copy can start.
     finding.add_facts(starts.then_some(FindingFact::OnlyDamagesData));
     let harm = if starts { "might damage" } else { "will fail to start or will damage" };
     finding.note(format!("On the same node, the new service {harm} the data.")).help(help);

@@ -69,7 +69,7 @@ fn check_downtime(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleCo
     let stopped: Vec<_> =
         diff.changes().filter(|it| it.remarks.contains(&Remark::RemovedFirst)).collect();
     let Some(span) = stopped.iter().find_map(|it| it.span) else { return };
-    // Unless this change adds the removal, every deploy has this downtime, so it doesn't count as new.
+    // Unless this change is known to add the removal, assume that every deploy has this downtime, so it isn't new.
     let is_usual = context.change_facts().deploy.as_ref().is_none_or(|it| !it.would_removal_be_new);
     // If the script also doesn't wait, the deploy might fail. That matters more than the usual downtime.
     if is_usual && report_missing_wait(deployment.stack, true, context) {

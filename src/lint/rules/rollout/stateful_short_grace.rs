@@ -58,8 +58,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports a database that has only the default 10 seconds to stop. It is skipped if its data is on no mount, because
-/// the next task then has nothing to repair.
+/// Reports a database or a queue that has only the default 10 seconds to stop. It is skipped if its data is on no named
+/// volume or bind mount, because the next task then has nothing to repair.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(known) = recognized_image(service).filter(RecognizedImage::is_stateful) else {
         return;

@@ -55,7 +55,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports a published service with 1 replica that is down during each update, although it could run two tasks.
+/// Reports a service with 1 replica in the routing mesh that is down during each update, unless it may write data.
 fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let stops_only_task = known_replica_count(service) == Some(1) && !may_start_first(service);
     // Two tasks on one node can share a port of the routing mesh, but not one in host mode.

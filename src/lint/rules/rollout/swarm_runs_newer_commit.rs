@@ -125,8 +125,8 @@ const SHORTEST_HASH: usize = 7;
 /// warning if a service would also get an earlier secret back.
 fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     let facts = context.change_facts();
-    // Another rule reports a service whose manual changes the deploy overwrites. It is only repeated here if it also
-    // gets an earlier secret back, which that rule doesn't mention.
+    // Leave a service whose manual changes the deploy overwrites to rules such as `manual-change-overwritten`, unless
+    // it also gets an earlier secret back.
     let needs_finding = |key: &str| {
         !has_overwritten(key, diff, &facts.running.services)
             || !returning_secrets(key, diff).is_empty()

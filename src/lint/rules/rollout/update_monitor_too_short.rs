@@ -72,7 +72,6 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     if may_watch_longer || has_known_healthcheck(service, stack) {
         return;
     }
-    // `service-without-healthcheck` gives the same advice at the same location.
     if is_asked_for_check(service) {
         return;
     }
@@ -85,7 +84,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         .fix(Patch::risky(patch, "add `monitor: 1m`"));
 }
 
-/// Returns whether `service-without-healthcheck` gives the same advice at the same location.
+/// Whether the service is left to `service-without-healthcheck`, which asks for a check at the same location.
 fn is_asked_for_check(service: &Service) -> bool {
     resolved_image_text(service).is_some_and(is_official)
         && service.healthcheck.is_none()

@@ -149,10 +149,8 @@ fn check_history(top: Span, context: &mut RuleContext) {
     }
 }
 
-/// Reports each variable without a value whose default would replace a running image, as in `shop:${TAG:-latest}`.
-///
-/// This covers the cases in which the Git history can't show whether the last deploy set the variable.
-/// `deploy-input-missing` reports the certain ones.
+/// Reports the variables without a value whose default would replace a running image, as in `shop:${TAG:-latest}`, if
+/// the Git history leaves a doubt whether the last deploy set them. `deploy-input-missing` reports the certain ones.
 fn check_image_defaults(context: &mut RuleContext) {
     let change = context.change_facts();
     let mut seen = BTreeSet::new();
@@ -232,7 +230,7 @@ fn check_destination_and_name(diff: &Diff, span: Span, context: &mut RuleContext
     }
 }
 
-/// Reports the variables whose value the change edits, but that the user's own environment also sets.
+/// Reports the variables whose value the change edits, but that the user's shell or `--env-file` overrides.
 fn check_overridden_variables(context: &mut RuleContext) {
     let change = context.change_facts();
     for used in change.files.iter().flat_map(|it| &it.overridden) {

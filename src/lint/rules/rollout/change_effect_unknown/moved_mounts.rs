@@ -32,7 +32,7 @@ pub(super) fn check(diff: &Diff, stack: &Stack, context: &mut RuleContext) {
         for mount in &service.volumes {
             let Some((source, written)) = relative_source(mount, stack, context) else { continue };
             let target = text(mount.target.as_ref());
-            // If an old mount already has the new source, the node has that path.
+            // If an old mount already has the new source, assume that the node has that path.
             let has_moved = old_mounts.iter().any(|it| it.target == target)
                 && old_mounts.iter().all(|it| it.source != source.value);
             if !has_moved {

@@ -68,7 +68,7 @@ fn check_quorum(service: &Named<Service>, stack: &Stack, context: &mut RuleConte
             .assuming(Assumption::Likely)
             .report(voters, format!("{names} cannot pass a health check that needs a Kafka quorum"))
             .note(format!("{NAMES_NOTE} The controllers therefore wait for each other."))
-            // The help uses Bash, because Confluent's images have no `nc`.
+            // The help uses Bash, because a Kafka image may lack `nc`.
             .help(format!(
                 "check only each service's own controller port, as with `bash -c '</dev/tcp/{host}/{port}'`"
             ));

@@ -156,7 +156,7 @@ fn awaited<'a>(
                     && target.answer != DnsAnswer::Unknown
             })
         };
-        // A check with an alternative, such as `curl api || true`, passes without the call.
+        // A check with an alternative, such as `curl api || true`, may pass without the call.
         call.source.is_health_check()
             && reaches_one_service_of_stack()
             && HealthCommand::for_service(service, stack).is_some_and(|it| !it.has_alternative())
@@ -164,7 +164,7 @@ fn awaited<'a>(
     context.calls_of(service).iter().filter(is_awaited).collect::<Vec<_>>().into_iter()
 }
 
-/// Whether the service is one of several members of a cluster, such as one of three that run etcd.
+/// Whether the service seems to be one of several members of a cluster, such as one of three that run etcd.
 fn is_member(service: &Named<Service>, stack: &Stack) -> bool {
     // `Keeper` is an application that stores user data, such as MinIO.
     let Some(own) = recognized_image(service)
@@ -180,8 +180,8 @@ fn is_member(service: &Named<Service>, stack: &Stack) -> bool {
         return false;
     }
 
-    // The members are the replicas of this service, or several services with the same program. Only those with a health
-    // check count, because Swarm publishes the name of any other as soon as it starts.
+    // The members are the replicas of this service, or several services with the same program. Only those with a
+    // `healthcheck` count, because Swarm publishes the name of a task without a check as soon as it starts.
     let is_same = |other: &&Named<Service>| {
         recognized_image(other).is_some_and(|it| it.product.names == own.product.names)
             && other.healthcheck.is_some()

@@ -8,7 +8,8 @@ use crate::behavior::message_format::backticked;
 use crate::rules::framework::edit::Patch;
 use crate::rules::framework::rule::RuleContext;
 
-/// Reports a health check that makes the deploy fail, because it is disabled but has a `test`, or has a time below 1ms.
+/// Reports a health check that makes the deploy fail, because it is disabled but has a `test`, or has a nonzero time
+/// below 1ms.
 pub(super) fn check(problem: &StackProblem, context: &mut RuleContext) {
     match &problem.fact {
         StackProblemDetails::TestAndDisable => {

@@ -115,8 +115,8 @@ fn check_line(test: &Text, context: &mut RuleContext) {
 
 /// Reports `CMD-SHELL` followed by several items, of which the shell runs only the first.
 fn check_script(kind: &Text, script: &Text, arguments: &[Text], context: &mut RuleContext) {
-    // If the first item is a whole command line, the check works, and the rest is usually just `|| exit 1`. An item
-    // with an unknown variable (`known_start`) might be such a line.
+    // Assume that a first item with a space is a whole command line, and that the rest is just something like
+    // `|| exit 1`. An item with an unknown variable (`known_start`) might be such a line.
     let may_be_line = script.value.contains(char::is_whitespace) || known_start(script).is_some();
     if arguments.is_empty() || may_be_line {
         return;
