@@ -242,7 +242,7 @@ fn unversioned(
 ) -> AccessRecord {
     let env_files = snapshot.related.deploys.values().flat_map(StackDeploy::all_env_files);
     let mut accessed: Vec<_> = env_files.map(|it| (FileAccess::Content, it.clone())).collect();
-    // Add each access to the disk that the server has made, such as reading a file or listing a directory.
+    // Add the accesses to the disk that `projects` has on record, such as reading a file or listing a directory.
     projects.for_each_question(|access, path| accessed.push((access, path.to_owned())));
 
     let disk = RecordingFiles::new(&Disk);

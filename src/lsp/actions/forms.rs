@@ -266,7 +266,8 @@ fn to_secret(
     })?;
 
     let loaded = context.snapshot.analysis.stack.service(&service.key.text)?;
-    // Skip a secret that needs a special format or file mode, because the action's title has no room to explain that.
+    // Skip a secret that needs more, such as a special format or file mode, because the action's title has no room to
+    // explain that.
     let reader =
         file_support(loaded, &entry.key.text).reader().filter(FileReader::takes_plain_secret)?;
     let file_variable = &reader.variable;

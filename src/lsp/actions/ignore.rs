@@ -53,7 +53,7 @@ fn suppresses(context: &ActionContext, edit: &Edit, rule: &str) -> bool {
 }
 
 /// Returns actions that accept an effect of the edits since the last commit as intentional, such as a major upgrade of
-/// a database. Each adds a comment like `ignore[image-major-jump: 17]`, which accepts only that change.
+/// a database. Each adds a comment like `ignore[image-major-jump: 17]`.
 fn acceptances(context: &ActionContext) -> Vec<EditorAction> {
     let impacts = context.snapshot.consequences().iter();
     let here = impacts.filter(|it| it.can_be_planned() && context.touches(it.span));

@@ -232,7 +232,7 @@ fn to_json(
     let mut json = json!({ "title": action.title, "kind": action.kind });
     match &action.extra {
         ExtraEffect::Withheld(reason) => json["disabled"] = json!({ "reason": reason }),
-        // A file outside the stack, such as the settings, is not in the `snapshot`, and brings its own text.
+        // An edit of a file outside the stack, such as the settings, brings the text of that file with it.
         ExtraEffect::EditsFile(it) => json["edit"] = external(server, it),
         ExtraEffect::None | ExtraEffect::RemovesPasswords(_) => {
             json["edit"] = edits::workspace(server, by_file(server, snapshot, &action.edits));

@@ -88,7 +88,7 @@ pub(in crate::lsp) fn execute(server: &mut Server, params: &Value) -> Result<Val
 }
 
 /// Handles the client's answer to an edit that removes passwords from a file, after [`execute`] has saved copies of
-/// them. Tells the user where the copies are, or deletes them if the client has not made the edit.
+/// them. Tells the user where the copies are, or deletes them if the client answers that it has not applied the edit.
 pub(in crate::lsp) fn finish(server: &mut Server, response: &Response) {
     // Ignore the answers to other requests.
     if !response.id.to_string().contains(&format!("{REQUEST}-")) {

@@ -22,7 +22,7 @@ pub(super) struct CompletedFile {
 
 impl CompletedFile {
     /// Parses the current file as it will be after a completion, with a stand-in for the word at the cursor. Returns
-    /// `None` if the file has a syntax error that no completion repairs.
+    /// `None` if the file has a syntax error with every stand-in.
     pub(super) fn of(context: &CompletionInputs) -> Option<Self> {
         let place = context.place;
         // `x` stands for the completed word. The variants add what may still be missing, such as a closing quote or

@@ -191,9 +191,8 @@ fn inline_snippet(shape: &'static Shape) -> String {
     }
 }
 
-/// Returns the form that users most commonly write, if the schema allows several: a mapping of free names before a
-/// list, then a mapping with fixed keys (`Record`), and a plain value last. If versions differ, it takes the newer
-/// form.
+/// Returns the form that users are assumed to prefer, if the schema allows several: a mapping of free names to plain
+/// values, then a list, then any other mapping, and a plain value last. If versions differ, it takes the newer form.
 fn usual_form(shape: &'static Shape) -> &'static Shape {
     match shape {
         Shape::OneOf(them) => {

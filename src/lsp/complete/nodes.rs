@@ -53,9 +53,10 @@ fn operator(typed: &str) -> String {
     format!("{before}{sign}{after}")
 }
 
-/// Returns the labels and host names that the placement of other services uses, as in `node.labels.disk == ssd`.
+/// Returns the labels and host names that the placement of the project's services uses, as in
+/// `node.labels.disk == ssd`.
 ///
-/// With an inventory it returns none, because a value that no node has would keep a service from running.
+/// If an inventory lists nodes, it returns none, because a value that no node has would keep a service from running.
 fn properties_in_use(context: &CompletionInputs) -> PropertyValues {
     let mut found = PropertyValues::new();
     if context.cluster.is_some_and(|it| !it.nodes.is_empty()) {
@@ -110,7 +111,7 @@ fn constraints(context: &CompletionInputs, sign: &str) -> Vec<CompletionCandidat
         found.extend(values.iter().map(|it| condition(&key, it)));
     }
 
-    // Without an inventory, offer what other services use.
+    // If no nodes are known, offer what the project's services use.
     let in_use = properties_in_use(context);
     for (key, values) in &in_use {
         found.extend(values.iter().map(|it| condition(key, it).detail(IN_USE)));
@@ -143,8 +144,8 @@ fn condition(cluster: Option<&Cluster>, key: &str, sign: &str, value: &str) -> C
     }
 }
 
-/// Offers the node labels over which `spread` can distribute tasks: those in the inventory, or else those that other
-/// services use, or else a placeholder.
+/// Offers the node labels over which `spread` can distribute tasks: those of the inventory's nodes, or if no nodes are
+/// known, those that the project's services use. If there are none, it offers a placeholder.
 fn preferences(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let labels = labels(context.cluster, |it| &it.labels);
     let mut found: Vec<CompletionCandidate> = labels

@@ -93,7 +93,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let is_separate_per_node = !is_known_image || local_volume(mount, stack).is_some();
     let condition = if is_separate_per_node { " if they run on the same node" } else { "" };
 
-    // A cluster can't be told to run 1 replica, which would cost it its quorum.
+    // Don't tell a possible cluster to run 1 replica, which might cost it its quorum.
     let (help, fix) = if !is_cluster(service, product) {
         let patch = one_replica(service, stack, context);
         let help = SuggestedAction::RunOne(service, stack).help_with_caveats("run 1 replica");
@@ -134,8 +134,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         .fix(fix);
 }
 
-/// Returns a patch that writes `replicas: 1`, unless that has a known cost, such as losing data that only the other
-/// replicas have.
+/// Returns a patch that writes `replicas: 1`. Returns `None` if that can't be done safely, as when it would lose data
+/// that only the other replicas have.
 fn one_replica(service: &Named<Service>, stack: &Stack, context: &RuleContext) -> Option<Patch> {
     let written = service.deploy.as_ref()?.replicas.as_ref()?;
     // A custom image might be a cluster after all, and the patch must not overwrite a variable such as `${COUNT}`.

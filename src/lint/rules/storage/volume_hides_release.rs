@@ -95,7 +95,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     // A start command that runs `cp`, `rsync` or the like may bring each new release into the volume.
     let start = BuiltStart::of(service, stack).filter(|it| !it.mentions(&COPYING));
     let Some(start) = start else { return };
-    // Only a program that the Dockerfile copies into the image is part of a release.
+    // Count a program as part of a release only if the Dockerfile copies it into the image.
     let program = start.program_file().filter(|it| start.dockerfile.layout.has_copy_at(it));
     let Some(program) = program else { return };
 

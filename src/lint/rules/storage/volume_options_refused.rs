@@ -96,7 +96,7 @@ fn check_unknown(options: &[Named<Text>], context: &mut RuleContext) {
     }
 }
 
-/// Reports the first option in `driver_opts` that lacks one which it requires, such as `o` without `type`.
+/// Reports at most one option in `driver_opts` that lacks another which it requires, such as `o` without `type`.
 fn check_missing(options: &[Named<Text>], context: &mut RuleContext) {
     let missing = NEEDS.iter().find_map(|(name, needed)| {
         let written = option(options, name)?;

@@ -139,7 +139,7 @@ fn check_readers(
     for (volume, users) in users_by_volume(stack) {
         let (readers, writers): (Vec<_>, Vec<_>) =
             users.iter().partition(|it| it.only_reads(volume));
-        // Only users that are pinned or global are judged here. `check` already reports those that can move apart.
+        // If the users are not placed to share the volume, `check` reports it instead.
         if readers.is_empty() || writers.is_empty() || !are_meant_to_meet(&users, stack) {
             continue;
         }

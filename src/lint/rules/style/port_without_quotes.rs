@@ -54,7 +54,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let mut last = None;
     for port in service.ports.iter().filter(|it| it.short) {
         let written = context.text(port.place.span);
-        // Skip quoted strings, aliases and block scalars.
+        // Skip quoted strings and block scalars. For an alias, `written` is the value at its anchor.
         let is_plain = !written.starts_with(['"', '\'', '*', '|', '>']);
         // A range gives several ports with the same place.
         let is_reported = last == Some(port.place.span);

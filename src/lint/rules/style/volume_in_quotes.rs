@@ -54,7 +54,7 @@ fn check(stack: &Stack, context: &mut RuleContext) {
         let KeyOrText::Text(text, node) = item else { return };
         let ["services", _, "volumes", "[]"] = path else { return };
         let has_quotes = context.text(node.span()).starts_with(['"', '\'']);
-        // `to_yaml_scalar` adds quotes only if YAML needs them.
+        // `to_yaml_scalar` adds quotes if the text would need them inside `[…]`, which is stricter than a block list.
         if !has_quotes || to_yaml_scalar(text) != text {
             return;
         }

@@ -48,7 +48,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports a `# swarm-plan:` comment that has no effect because of its form, such as the misspelled `ingore[RULE]`.
+/// Reports a `# swarm-plan:` comment that has no effect because of its form or its position, such as the misspelled
+/// `ingore[RULE]`.
 fn check(directive: &Directive, context: &mut RuleContext) {
     let Some(malformed) = directive.malformed else { return };
     let (message, help): (_, Help) = match malformed {

@@ -61,8 +61,8 @@ fn has_no_effect(name: &Name) -> bool {
     matches!(name.standing, SuppressionUsage::Unused | SuppressionUsage::Powerless)
 }
 
-/// Reports each rule name in an ignore comment that silences nothing: either there is no such finding, or it is an
-/// error from Docker, which a comment cannot turn off.
+/// Reports each known rule in an ignore comment that certainly silences nothing: either there is no such finding, or it
+/// is an error from Docker, which a comment cannot turn off.
 fn check(directive: &Directive, context: &mut RuleContext) {
     for name in directive.names.iter().filter(|it| has_no_effect(it)) {
         let what = if directive.names.len() == 1 {

@@ -137,7 +137,8 @@ fn check_script(stack: &Stack, context: &mut RuleContext) {
     for network in own {
         let name = network.real_name(&stack.context.stack_name);
         let mut commands = stack.context.builds.networks.iter();
-        // Docker takes a network with the label `com.docker.stack.namespace` for the stack's own.
+        // Docker takes a network for the stack's own if the label `com.docker.stack.namespace` has the stack's name.
+        // Assume that a command with that label sets this name.
         let Some(command) = commands.find(|it| it.name == name && !it.has_stack_label) else {
             continue;
         };

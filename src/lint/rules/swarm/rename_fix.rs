@@ -47,7 +47,8 @@ fn set_name(declaration: &YamlCursor, old: &str, new: &str) -> Option<Patch> {
     }
 }
 
-/// Renames the key of a config or secret in its top-level `section`, and each reference to it.
+/// Renames the key of a config or secret in its top-level `section`, and each reference to it in the services' lists of
+/// the same name.
 fn rename_key(root: &YamlCursor, section: &str, old: &str, new: &str) -> Option<Patch> {
     let declaration = root.child(section)?.child(old)?;
     // With an explicit `name`, a new key would not give the object a new name in the swarm.

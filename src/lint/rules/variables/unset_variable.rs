@@ -184,7 +184,7 @@ pub(super) fn may_be_secret(variable: &VariableUse, context: &RuleContext) -> bo
         // The word before it or its key can name a secret, as in `DB_PASSWORD=${VALUE}`.
         || words_backwards.next().is_some_and(is_secret_name)
         || variable.path.last().is_some_and(|it| is_secret_name(it))
-        // It is a token, or the password in a URL such as `postgres://shop:${VALUE}@db`.
+        // It may be a token, or the password in a URL such as `postgres://shop:${VALUE}@db`.
         || before.ends_with("Bearer ")
         || after.starts_with('@')
 }

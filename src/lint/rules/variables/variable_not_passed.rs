@@ -145,7 +145,7 @@ pub(super) fn decisive_use<'a>(
 
 /// Reports a variable that the deploy script assigns without `export`, at the place where the stack uses it.
 fn not_exported(lost: &LostVariable, used: &VariableUse, context: &mut RuleContext) {
-    // All variables that one deploy command loses in this way are reported as one finding.
+    // The findings about one deploy command share a cause, so that they can be joined into one.
     let cause = SharedCause {
         key: format!("export {}", location(lost)),
         affected: lost.name.clone(),
@@ -165,7 +165,7 @@ fn not_exported(lost: &LostVariable, used: &VariableUse, context: &mut RuleConte
 }
 
 /// Reports the variables that `sudo docker stack deploy` loses, each at the place where the stack uses it. Those of one
-/// command share a cause, and so are reported as one finding.
+/// command share a cause, so that their findings can be joined.
 fn dropped_by_sudo(dropped: &[(&LostVariable, &VariableUse)], context: &mut RuleContext) {
     let names: Vec<_> = dropped.iter().map(|(lost, _)| lost.name.as_str()).collect();
     for (lost, used) in dropped {
@@ -242,8 +242,8 @@ struct SkippingCommands<'a> {
 /// Finds the deploy commands that don't load an env file which another command for the same stack loads. For example,
 /// `deploy.sh` sources `prod.env`, but a CI job doesn't.
 ///
-/// The commands are grouped by the variable at which they will be reported. The variables in `reported` already have a
-/// finding, and are left out.
+/// The commands are grouped by the variable at which they will be reported. The variables in `reported` are handled
+/// elsewhere, and are left out.
 fn skipping_commands<'a>(
     stack: &'a Stack,
     reported: &BTreeSet<&str>,
@@ -284,7 +284,7 @@ fn skipping_commands<'a>(
 /// `deploy.sh` sources `prod.env`, but a CI job doesn't.
 ///
 /// A finding is at the `first` variable that these commands lose, and `others` counts the rest. The variables in
-/// `reported` already have a finding.
+/// `reported` are left out.
 fn report_skipped_env_files(stack: &Stack, reported: &BTreeSet<&str>, context: &mut RuleContext) {
     for SkippingCommands { first, others, commands, other_command, env_file } in
         skipping_commands(stack, reported).into_values()
@@ -392,8 +392,8 @@ fn has_effect(used: &VariableUse, stack: &Stack) -> bool {
             variables.any(|it| it.place.span == used.place.span)
         }
         _ => {
-            // The value counts if it is in the last file that has its path. Lists and labels are merged by their
-            // content, so any later list or `labels` might replace it, and the path is cut off there.
+            // The value counts if it is in the last file that has its path. Assume that any later list or `labels`
+            // might replace it, whatever its items are, and so cut the path off there.
             let length = match path.iter().position(|it| matches!(*it, "[]" | "labels")) {
                 Some(at) if path[at] == "labels" => at + 1,
                 Some(list_item) => list_item,

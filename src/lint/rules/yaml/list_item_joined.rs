@@ -61,7 +61,7 @@ pub(crate) const RULE: Rule = Rule {
 
 /// Reports a list item that is indented too far, so that YAML joins it to the value above it.
 fn check(stack: &Stack, context: &mut RuleContext) {
-    // If Docker rejects the joined value, that error already explains the mistake.
+    // If Docker rejects the type or the content of the joined value, that error already explains the mistake.
     let rejected = stack.problems.iter().filter(|it| explains_value(it));
     let rejected: BTreeSet<Span> = rejected.map(|it| it.span).collect();
     // Aliases repeat a value.

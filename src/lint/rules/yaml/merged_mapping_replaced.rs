@@ -127,13 +127,13 @@ fn around(root: &Node, span: Span) -> Option<&Map> {
 /// Returns the child of `node` in which `span` may lie, by binary search over the children's
 /// positions.
 fn child(node: &Node, span: Span) -> Option<&Node> {
-    // A node with `via` comes from an alias, so its children are written elsewhere.
+    // The search skips merged entries, so a node with `via` is an alias, whose children are written at its anchor.
     if node.place.via.is_some() {
         return None;
     }
     match &node.value {
         Value::Map(map) => {
-            // Merged entries are written elsewhere too. They follow the mapping's own, which are in source order.
+            // Skip merged entries. They follow the mapping's own, which are in source order.
             let own = &map.entries[..map.entries.partition_point(|it| it.key.via.is_none())];
             let after = own.partition_point(|it| it.key.span.start() <= span.start());
             after.checked_sub(1).map(|at| &own[at].node)

@@ -53,7 +53,8 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports unquoted numbers and dates that Docker reformats, such as `1.10`, in the mappings whose values are strings.
+/// Reports unquoted numbers and dates that Docker reformats, such as `1.10`, in a service's environment, labels,
+/// sysctls and logging options.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     // A value from the shell or from an env file is not parsed as YAML.
     let written = |it: &&Variable| !it.from_shell && it.env_file.is_none();

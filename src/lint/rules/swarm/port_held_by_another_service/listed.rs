@@ -27,7 +27,7 @@ impl<'a> PortOwners<'a> {
     }
 }
 
-/// Reports each published port that a running service already has, according to the inventory.
+/// Reports each published port that conflicts with one of another running service, according to the inventory.
 pub(super) fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     let taken = taken_ports(deployment);
 
@@ -46,11 +46,11 @@ pub(super) fn check(deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Returns the running services that publish each port, by its number and protocol. Port 0, for which Swarm picks a
-/// free one, is left out.
+/// Returns the first running service that publishes each port in each mode, by the port's number and protocol. Port 0,
+/// for which Swarm picks a free one, is left out.
 fn taken_ports<'a>(deployment: &StackOnCluster<'a>) -> FxHashMap<(u32, &'a str), PortOwners<'a>> {
-    // Skip the stack's own services, because the deploy replaces them. Take their names from the file, because a
-    // service with a mistake has no spec.
+    // Skip the stack's own services, because the deploy updates them. Take their names from the file, because a service
+    // with a mistake may have no spec.
     let keys = deployment.stack.services.iter().map(|it| &it.name.value);
     let own: FxHashSet<String> = keys.map(|it| Namespace(deployment.name).qualify(it)).collect();
 

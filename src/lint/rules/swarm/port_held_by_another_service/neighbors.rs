@@ -67,9 +67,9 @@ pub(super) fn by_one_script(stack: &Stack, context: &mut RuleContext) {
     check(stack, None, context);
 }
 
-/// Reports each published port that another stack of the swarm publishes too.
+/// Reports each published port that conflicts with one of another stack of the swarm.
 ///
-/// The rule calls this twice: with the `cluster` of the inventory for the stacks that share it, and without one for the
+/// With the `cluster` of an inventory, it looks at the stacks that share that inventory. Without one, it looks at the
 /// stacks that are linked in another way, such as by a common deploy script.
 fn check(stack: &Stack, cluster: Option<&Cluster>, context: &mut RuleContext) {
     if stack.neighborhood().is_alone() {
@@ -116,7 +116,7 @@ fn users<'a>(
 ) -> impl Iterator<Item = PortOwner<'a>> {
     let neighborhood = stack.neighborhood();
     let all = neighborhood.services(key);
-    // The rule runs twice: with a `cluster` for the stacks that share the inventory (`Nodes`), and without one for the
+    // The check with a `cluster` covers the stacks that share the inventory (`Nodes`), and the one without covers the
     // others.
     let all = all.filter(move |it| (it.tie == SameSwarmEvidence::Nodes) == cluster.is_some());
     all.filter_map(move |IndexedService { stack, service, tie, order }| {

@@ -8,7 +8,8 @@ use swarm_plan_core::value::template::{FIELDS, placeholders};
 use crate::behavior::message_format::backticked;
 use crate::rules::framework::rule::RuleContext;
 
-/// Reports placeholders such as `{{.Task.Slot}}` in the keys of a service in which Swarm does not replace them.
+/// Reports placeholders such as `{{.Task.Slot}}` in a service's command, labels and some other values in which Swarm
+/// does not replace them.
 pub(super) fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let words = [&service.command, &service.entrypoint].into_iter().flatten().flatten();
     let labels = service.deploy.iter().flat_map(|it| &it.labels).chain(&service.labels);

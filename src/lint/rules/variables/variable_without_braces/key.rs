@@ -20,8 +20,7 @@ pub(super) fn check(stack: &Stack, context: &mut RuleContext) {
     texts::each(stack, &mut |path, item| {
         let KeyOrText::Key(entry) = item else { return };
         let key = entry.key.text.as_str();
-        // Check the mappings whose keys the user chooses, such as `labels`, and `x-` blocks, which may be merged into
-        // one.
+        // Check the mappings in `FREE`, such as `labels`, and top-level `x-` blocks, which may be merged into one.
         let is_free = path.last().is_some_and(|it| FREE.contains(it))
             || path.first().is_some_and(|it| it.starts_with("x-"));
         let name_start = key.split("${").nth(1).and_then(|it| it.chars().next());
