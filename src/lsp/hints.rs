@@ -72,8 +72,8 @@ pub(super) fn answer(
 /// Returns the title of a code lens and the command that a click on it runs. The command is empty if the editor
 /// supports no suitable one.
 ///
-/// `baseline` is what the lens compares the stack with. A lens about a change opens `diff`, because `plan` does not
-/// know the last commit, and so would miss an upgrade of a database.
+/// `baseline` is what the lens compares the stack with. For the last commit, `diff` is preferred, because `plan` does
+/// not know that commit, and so would miss an upgrade of a database.
 fn lens_command(
     server: &Server,
     path: &Path,
@@ -129,7 +129,7 @@ fn visible_services(
     let cached = server.cached_preview(path)?;
 
     let mut found = services(&tree.document.root);
-    // While the file is half typed, the preview is held at an earlier version, or the parser reports errors. The
+    // If the preview is held at an earlier version, or the parser reports errors, the file is probably half typed. The
     // services of the previewed version then fill the gaps.
     if (cached.is_held() || !tree.document.errors.is_empty())
         && let Some(id) = cached.previewed.source(path)

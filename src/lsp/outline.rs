@@ -326,7 +326,7 @@ pub(super) fn links(server: &mut Server, params: &DocumentLinkParams) -> Vec<Doc
 }
 
 /// Visits the strings that could become links, each with the keys that lead to it. Skips those that come from an alias
-/// (`via`), whose text is at the anchor.
+/// or a merge key (`via`).
 fn for_each_text(root: &Node, mut visit: impl FnMut(&[String], &str, Span)) {
     let mut open = vec![(Vec::<String>::new(), root)];
     while let Some((path, node)) = open.pop() {

@@ -58,7 +58,7 @@ impl Server {
         let document = self.documents.get_mut(path)?;
         if document.is_being_typed() {
             let mut burst = document.burst.take()?;
-            // More typing must not bring back a diagnostic that has already disappeared.
+            // More typing must not bring back a diagnostic that disappeared when its text was edited.
             if let Some(sent) = &sent {
                 burst.forget_fixed(sent);
             }
@@ -132,8 +132,8 @@ impl Server {
         self.publish_again();
     }
 
-    /// Catches up after the user has paused typing in a document: lets the checks read its new text, and marks the
-    /// stacks that it can affect as stale. Returns whether the edits can affect any stack.
+    /// Catches up after the user has paused typing in a document: lets the checks read its new text, unless that breaks
+    /// the settings, and marks the stacks that it can affect as stale. Returns whether the edits can affect any stack.
     fn end_burst(&mut self, path: &Path) -> bool {
         if let Some(burst) = self.documents.get_mut(path).and_then(|it| it.burst.as_mut()) {
             burst.has_ended = true;
@@ -142,7 +142,7 @@ impl Server {
         let before = self.files();
         let has_changed = self.pass_to_checks(path);
         let affects_stacks = match self.role(path) {
-            // Only the stacks that read this file, or that conflict with them, have changed inputs.
+            // The stacks that read this file, or that conflict with them, become stale. Others only count as neighbors.
             DocumentRole::Stack | DocumentRole::Draft => {
                 self.mark_stale_after_edit(path);
                 return true;

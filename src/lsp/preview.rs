@@ -74,7 +74,8 @@ impl DeployPreview {
         running: Option<&RunningSwarm>,
         past: &SinceLastCommit,
     ) -> Self {
-        // Files that Docker refuses get no summaries. A diagnostic gives the reason, as far as that is certain.
+        // There are no summaries if Docker refuses the files before it changes anything in the swarm. A diagnostic
+        // gives the reason, as far as that is certain.
         let mut preview = if analysis::refusal(&snapshot.analysis.stack).is_some() {
             Self { is_refused: true, ..Self::default() }
         } else {
@@ -193,8 +194,8 @@ fn compare_with(
     });
 
     let mut preview = preview.ok()?;
-    // If the deploy stops early because of an error in the files, which `verdict` returns, a diagnostic already says
-    // so. The lenses are only needed if it stops for another reason.
+    // If the deploy stops early and the files have an error, which `verdict` returns, assume that a diagnostic gives
+    // the reason. The lenses are only needed if it stops for another one.
     if preview.is_refused && verdict(&snapshot.analysis.stack.problems).is_some() {
         preview.summaries.clear();
     }

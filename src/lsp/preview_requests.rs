@@ -187,7 +187,7 @@ impl Server {
                 continue;
             }
 
-            // An outdated answer is corrected later, by asking the client to refresh.
+            // An outdated answer is corrected later, if the client can be asked to refresh.
             self.previews.needs_refresh |= !is_current;
             let answer = self.catch_panic(|server| {
                 Ok(hints::answer(server, &request.path, request.kind, request.range))

@@ -370,7 +370,7 @@ impl ProjectCache {
     }
 
     /// Returns the checks to run for the stacks in a workspace folder. Each stack is found in the same project as if
-    /// one of its files were open, so that opening the file does not change its diagnostics.
+    /// one of its files were open, so that opening the file does not change how it is checked.
     pub(super) fn below(&self, folder: &Path, files: &EditorFiles) -> Vec<CheckJob> {
         let mut jobs = Vec::new();
         // Any path in the folder selects its project. The settings file need not exist.

@@ -29,7 +29,7 @@ pub(super) fn document(server: &mut Server, params: &DocumentDiagnosticParams) -
 
 /// Brings the diagnostics of the file at `path` up to date, by checking the stacks that use it, and the settings.
 pub(super) fn check_stacks_using(server: &mut Server, path: &Path) {
-    // While the user types, only the stack file that is being edited is checked. Other files keep their diagnostics.
+    // While the user types, a file other than the edited stack file keeps the diagnostics that it already has.
     if !server.client.wants("diagnostics") || server.waits_for_pause(path) {
         return;
     }

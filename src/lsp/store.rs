@@ -209,7 +209,8 @@ impl Server {
         let mut shown = match document.and_then(|it| Some((it, it.burst.as_ref()?))) {
             // The user is typing in this file, which is not a stack file. Keep the diagnostics whose text is unedited.
             Some((document, burst)) if !burst.has_ended && waits => burst.unedited(document),
-            // The user is typing in a stack file, which is checked after each key, so that fixed problems disappear.
+            // The user is typing in a stack file, whose checks don't wait for a pause, so that fixed problems
+            // disappear.
             Some((document, burst)) if !burst.has_ended => {
                 burst.unfixed(document, self.checked_diagnostics(path))
             }
@@ -325,8 +326,8 @@ impl Server {
         intact.retain(|stack| text(stack, path) == Some(old));
         let changed = ChangedLines::between(old, new);
 
-        // If a part of the stack can no longer be read, any diagnostic can be hidden. Otherwise, the ordinary rules
-        // still run, and only those about the change since the last commit (`consequences`) need restoring.
+        // If a part of the stack can no longer be read, any diagnostic can be hidden. Otherwise, assume that the
+        // ordinary rules still run, and restore only those about the change since the last commit (`consequences`).
         let is_partial = stacks
             .iter()
             .any(|now| self.last_intact.get(&now.job.key).is_some_and(|it| hides_part(it, now)));

@@ -154,8 +154,7 @@ struct TokenCollector<'a> {
 }
 
 impl<'a> TokenCollector<'a> {
-    /// Collects the tokens of all strings in the node at `path`. Skips what comes from an alias (`via`), whose text is
-    /// at the anchor.
+    /// Collects the tokens of the strings in the node at `path`. Skips what comes from an alias or a merge key (`via`).
     fn node(&mut self, node: &'a Node, path: &mut Vec<&'a str>) {
         if node.place.via.is_some() {
             return;
@@ -195,7 +194,7 @@ impl<'a> TokenCollector<'a> {
         if text.contains('$') {
             self.variables(start, text);
         }
-        // In a stack file, Swarm fills in such placeholders only below `services`.
+        // Mark placeholders only below `services`, where most of the values that Swarm expands are written.
         if text.contains("{{") && path.first() == Some(&"services") {
             let all = template::placeholders(text).into_iter();
             let all = all.map(|it| (start + it.range.start..start + it.range.end, Kind::Macro));

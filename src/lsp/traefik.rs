@@ -99,9 +99,9 @@ impl<'t> TraefikSetting<'t> {
         let word_start = before.trim_end_matches(is_name_character).len();
         let word_end = text.len() - after.trim_start_matches(is_name_character).len();
 
-        // `typed` is the text from the end of the key to the cursor, or `None` if the cursor is not in the value. A dot
-        // in it suggests that the cursor is in a later item, as in `[traefik.enable=true, other.label]`. Only a rule
-        // such as ``Host(`example.org`)`` is expected to have dots itself.
+        // `typed` is the text from the end of the key to the cursor, if there is any. Assume that a dot in it puts the
+        // cursor in a later item, as in `[traefik.enable=true, other.label]`, unless the value is a rule such as
+        // ``Host(`example.org`)``.
         let range = start..start + path.len();
         let may_have_dots = key.meaning == Some(TraefikValueKind::Rule);
         let typed = text.get(range.end..offset).filter(|it| !it.is_empty());
@@ -210,8 +210,8 @@ impl<'t> TraefikSetting<'t> {
     }
 
     /// Looks up a `name` in the value of this setting, such as a middleware or an entry point, in the `view` that one
-    /// Traefik has of the swarm. Each definition comes with the name of its stack, unless that is the stack being read.
-    /// Without any, the result is `None` or empty.
+    /// Traefik has of the swarm. A definition in the labels or options of another stack comes with that stack's name.
+    /// Without any definition, the result is `None` or empty.
     fn find(&self, name: &str, view: &ProxyView) -> Option<Vec<(Option<String>, TraefikLocation)>> {
         let meaning = self.key.meaning?;
         if let Some(section) = TraefikSection::of(meaning) {
@@ -236,9 +236,9 @@ impl<'t> TraefikSetting<'t> {
         Some(vec![(seen.stack.clone(), node.name_at.clone())])
     }
 
-    /// Returns the files and byte ranges at which `stack` defines a `name` that this setting refers to, such as a
-    /// middleware. The names of other stacks that define it are added to `other_stacks`. `file_of` returns the file of
-    /// a span.
+    /// Returns the files and byte ranges at which `stack`, or a configuration file of its Traefik, defines a `name`
+    /// that this setting refers to, such as a middleware. Other stacks whose labels or options define it are added to
+    /// `other_stacks`. `file_of` returns the file of a span.
     fn definitions_in(
         &self,
         stack: &Stack,
@@ -346,7 +346,7 @@ pub(super) fn definitions(
     offset: usize,
 ) -> Option<Vec<(PathBuf, Range<usize>)>> {
     let text = &server.documents.get(path)?.text;
-    // `typed` is only set if the cursor is in the value.
+    // Without `typed`, the cursor is taken to be outside the value.
     let setting = TraefikSetting::at(text, offset).filter(|it| it.typed.is_some())?;
     let stacks = StacksAroundFile::of(server, path);
     let name = &text[setting.word.clone()];

@@ -56,7 +56,7 @@ pub(super) fn hides_services(previous: &CheckSnapshot, now: &CheckSnapshot) -> b
         let changed = ChangedLines::between(&before.text, &now.sources.get(file.source).text);
         let names = services(&file.document.root);
         services(&old.document.root).into_iter().any(|(name, at)| {
-            // A service whose own line has changed was renamed or deleted, and is not merely hidden.
+            // Assume that a service among the changed lines was renamed or deleted, and is not merely hidden.
             let is_unchanged = changed.line(before.line_of(at.start)).is_some();
             is_unchanged && names.iter().all(|(other, _)| *other != name)
         })

@@ -20,8 +20,8 @@ use crate::lsp::{anchors, diagnostics, schema, toml};
 /// What an editor inserts behind the cursor.
 const CLOSERS: [char; 4] = ['"', '\'', ']', '}'];
 
-/// Removes the errors and warnings that would go away if the user finished the word at the cursor, such as `imag` for
-/// `image`. `burst` describes the edits before the user paused, and where they left the cursor.
+/// Removes the errors and warnings that would probably go away if the user finished the word at the cursor, such as
+/// `imag` for `image`. `burst` describes the edits before the user paused, and where they left the cursor.
 pub(super) fn hold_back(
     mut found: Vec<Diagnostic>,
     document: &OpenDocument,
@@ -79,7 +79,7 @@ struct WordAtCursor<'a> {
 
 impl<'a> WordAtCursor<'a> {
     /// Returns the key or value that ends at the cursor, which the user may still be typing. Returns `None` if the
-    /// cursor is in a comment, or if more text follows it.
+    /// cursor has no context, as in an ordinary comment or a block scalar, or if the entry goes on after it.
     fn at(text: &'a str, offset: usize, role: DocumentRole) -> Option<Self> {
         let place = match role {
             DocumentRole::Settings => toml::place(text, offset),
@@ -102,13 +102,13 @@ impl<'a> WordAtCursor<'a> {
         })
     }
 
-    /// Whether this unfinished word is the cause of a `diagnostic`, which would go away if the user finished it. The
-    /// caller has checked that the diagnostic is on the word's line, on a key above it, or on the next line.
+    /// Guesses whether this unfinished word is the cause of a `diagnostic`. The caller has checked that the diagnostic
+    /// is on the word's line, on a key above it, or on the next line.
     fn causes(&self, diagnostic: &Diagnostic, document: &OpenDocument) -> bool {
         let Some(Code::String(rule)) = &diagnostic.code else { return false };
         let text = document.text.as_str();
         let marked = document.lines.bytes(text, diagnostic.range);
-        // A syntax error is its fault if a quote or bracket is still open, or if finishing the word removes the error.
+        // Blame it for a syntax error if a quote or bracket is still open, or if finishing the word removes the error.
         if rule == rules::id::YAML_SYNTAX {
             return self.is_unclosed || self.parses_when_finished(document);
         }
@@ -117,8 +117,8 @@ impl<'a> WordAtCursor<'a> {
             return true;
         }
 
-        // An unfinished value also causes errors elsewhere: at its own key, at the keys above it, and anywhere on its
-        // line while a quote or bracket is open.
+        // An unfinished value can also cause errors elsewhere: at its own key, on other lines, and anywhere on its line
+        // while a quote or bracket is open.
         let name = text.get(marked.clone()).unwrap_or_default().trim_matches(['"', '\'']);
         let is_own_key = self.place.path.iter().any(|it| it == name);
         let is_on_other_line =
@@ -183,8 +183,8 @@ impl<'a> WordAtCursor<'a> {
             || (object["additionalProperties"].is_object() && self.starts_name())
     }
 
-    /// Whether more typing can turn this word into a key or value that a stack file allows here, as `imag` can become
-    /// `image`.
+    /// Whether more typing can turn this word into a key or a known choice that a stack file allows here, as `imag` can
+    /// become `image`.
     fn fits_stack(&self) -> bool {
         let path: Vec<&str> = self.place.path.iter().map(String::as_str).collect();
         let word = self.text;
@@ -236,7 +236,7 @@ fn is_near_last_line(diagnostic: &Diagnostic, lines: &[&str]) -> bool {
         Some(DiagnosticSeverity::Error) if rule == diagnostics::SETTINGS_CODE => {
             lines.iter().rposition(|it| it.starts_with('[')) == Some(line)
         }
-        // A key above is invalid until its value is typed, as `ports:` is while the cursor is on a blank line below it.
+        // A key above can be invalid until its value is typed, as `ports:` is with only a blank line below it.
         Some(DiagnosticSeverity::Error) if line < last => {
             (rules::is_refusal(rule, Severity::Error) || rule == rules::id::INVALID_INVENTORY)
                 && is_parent_of(lines[line], &lines[line + 1..])

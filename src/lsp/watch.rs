@@ -120,8 +120,9 @@ impl Server {
         self.client.folders.iter().any(|it| path.starts_with(it))
     }
 
-    /// Returns a glob with which the client watches a file for edits. Files with the same extension share one, so that
-    /// the client gets few. Returns `None` for a missing file outside the workspace and the repositories at `roots`.
+    /// Returns a glob with which the client watches a file for edits. In the workspace and in the repositories at
+    /// `roots`, files with the same extension share one, so that the client gets few. Elsewhere, a missing file gets
+    /// none.
     fn pattern(&self, path: &Path, roots: &[PathBuf]) -> Option<Pattern> {
         // Globs have no escapes that all clients know, so let `?` match each special character.
         let name = path.file_name()?.to_str()?.replace(['*', '[', ']', '{', '}', ',', '\\'], "?");
@@ -169,8 +170,8 @@ impl Server {
 
     /// Handles `workspace/didChangeWatchedFiles`, by scheduling a comparison of the disk with what was read from it.
     ///
-    /// Files that Git ignores, such as the output of a build, count only if a check or discovery has accessed them. An
-    /// empty list means that anything may have changed.
+    /// Files that Git ignores, such as the output of a build, count only if a check or discovery has accessed them or
+    /// listed their directory. An empty list means that anything may have changed.
     pub(super) fn watched(&mut self, params: &DidChangeWatchedFilesParams) {
         let paths: FxHashSet<PathBuf> = params.changes.iter().map(|it| path_of(&it.uri)).collect();
         // A change in `.git` can be a new commit, which stacks are compared with.

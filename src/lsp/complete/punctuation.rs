@@ -89,8 +89,8 @@ impl Insertion {
     /// With the cursor after `da` in `da:/files`, the completion `data:/data` is cut to `data`, which keeps `:/files`.
     fn replace_field(&mut self, file: &str, place: &CursorContext) {
         let rest = rest_of_line(file, self.end);
-        // For a completion such as `./conf/` or `node.labels.`, its last character separates fields too, so that it
-        // only replaces one step of a path.
+        // For a completion such as `./conf/`, its last character separates fields too, so that it only replaces one
+        // step of a path.
         let is_separator =
             |it: char| SEPARATORS.contains(&it) || ("/.".contains(it) && self.text.ends_with(it));
         let ends_field =
@@ -175,7 +175,7 @@ impl Insertion {
     }
 
     /// Whether this completion would turn the cursor's line from valid into invalid YAML, because of the text after it.
-    /// For example, `["NONE"]` cannot be inserted before the existing value in `test: curl localhost`.
+    /// For example, `["NONE"]` cannot replace the `curl` in `test: curl localhost`.
     fn conflicts_with_rest(&self, file: &str, place: &CursorContext) -> bool {
         let before = start_of_line(file, place.typed.start);
         let rest = rest_of_line(file, self.end);

@@ -52,7 +52,7 @@ pub(super) fn values(
         let item = CompletionCandidate::word(&name)
             .of_kind(CompletionItemKind::Value)
             .detail(format!("Traefik {noun}"));
-        // `values` is the number of arguments of a matcher such as `Host`. They are added unless a `(` already follows.
+        // A matcher such as `Host` needs at least `values` arguments. They are added unless a `(` already follows.
         match values {
             0 => item,
             _ if text[setting.word.end..].starts_with('(') => item,
@@ -84,7 +84,7 @@ fn labels(context: &CompletionInputs, sign: &str) -> Vec<CompletionCandidate> {
         USUAL.iter().any(|(pattern, _)| label(pattern, "").label == item.label)
     };
 
-    // Suggest the network, entry point or resolver that other services use, instead of an example.
+    // Suggest the network, entry point or resolver that existing labels use most, instead of an example.
     let used = context.used_in_services(&["deploy", "labels"]);
     let usual = |&(pattern, example): &(&str, &str)| match name_in_use(pattern, &used) {
         Some(name) => label(pattern, &format!("${{1:{name}}}")),
@@ -153,7 +153,7 @@ fn options(context: &CompletionInputs) -> Vec<CompletionCandidate> {
     let all: Vec<String> = image::traefik_options().collect();
     let option = |pattern: &String| {
         let section = format!("{pattern}.");
-        // An option that has others below it, such as `--ping`, turns that section on and needs no value.
+        // Assume that an option with others below it turns that section on and needs no value, as `--ping` does.
         let sign = if all.iter().any(|it| it.starts_with(&section)) { "" } else { "=" };
         // A `*` in the pattern is a name that the user chooses. `le`, for Let's Encrypt, is usual for a resolver.
         let usual = if pattern.starts_with("entrypoints") { "web" } else { "le" };

@@ -70,7 +70,7 @@ fn used(node: &Node, found: &mut BTreeSet<String>) {
                 let uses = interpolation::substitute(text, &|_| None).uses;
                 found.extend(uses.into_iter().map(|it| it.written).filter(|it| !it.is_empty()));
             }
-            // A collection with `via` comes from an alias, and is visited at its anchor instead.
+            // Skip a collection from an alias or a merge key (`via`). An alias only repeats what its anchor has.
             Value::List(items) if node.place.via.is_none() => open.extend(items),
             Value::Map(map) if node.place.via.is_none() => {
                 open.extend(map.entries.iter().map(|it| &it.node));
@@ -117,11 +117,11 @@ fn detail(context: &CompletionInputs, path: Option<&String>) -> String {
     }
 }
 
-/// Returns the variables that the service's image reads. Those that name a file, such as `POSTGRES_PASSWORD_FILE`, come
-/// first, with the path of a matching secret of the service as the suggested value.
+/// Returns the variables that the service's image is known to read. Those that name a file, such as
+/// `POSTGRES_PASSWORD_FILE`, come first, with a suggested value that names a secret of the service if one matches.
 fn image_variables(context: &CompletionInputs) -> Vec<(String, Option<String>)> {
     let Some(image) = context.image() else { return Vec::new() };
-    // Each pair has a plain variable and its `_FILE` variant.
+    // Each pair has a plain variable, and the one that takes its value from a file, which usually ends with `_FILE`.
     let known = image::file_variables(image);
     let others = image::variables(image).filter(|it| known.iter().all(|(name, _)| name != it));
     let others = others.map(|it| (it.to_owned(), None));

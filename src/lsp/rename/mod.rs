@@ -102,7 +102,8 @@ impl<'a> Rename<'a> {
             self.edits.insert((path, range.start, range.end), self.new.to_owned());
         }
 
-        // Docker derives an object's name in the swarm, and a secret's path in the container, from the renamed key.
+        // By default, Docker derives an object's name in the swarm, and the path of a secret or config in the
+        // container, from the renamed key.
         if is_changed {
             self.keep_real_name(server)?;
             self.keep_paths(server)?;

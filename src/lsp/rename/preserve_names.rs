@@ -247,7 +247,8 @@ fn with_name(tree: &ParsedStackFile, entry: &Entry, name: &str) -> Option<Patch>
     }
 
     site(tree, entry.key.span)?.insert(&["name"], YamlFragment::text(name)).or_else(|| {
-        // A bare `data:` has no mapping to insert into, so it gets one. It also lacks the space after the colon.
+        // `insert` cannot fill every null, as in `data: ~`, so replace it with a mapping. An empty one also lacks the
+        // space after the colon.
         let space = if node.span().range().is_empty() { " " } else { "" };
         matches!(node.value, Value::Null)
             .then(|| Patch::raw(node.span(), format!("{space}{{name: {}}}", to_yaml_scalar(name))))

@@ -108,7 +108,7 @@ impl Rename<'_> {
                     !has("/containerspec/image") && !has("/containerspec/mounts")
                 }
                 SymbolCategory::Network => has("networks"),
-                // A variable such as `PASSWORD_FILE=/run/secrets/db` is renamed with its secret.
+                // A variable such as `PASSWORD_FILE=/run/secrets/db` can change with the name of its secret.
                 SymbolCategory::Secret => has("/secrets") || value.contains(SECRETS),
                 // `credential_spec` can name a config too.
                 SymbolCategory::Config => has("/configs") || has("/credentialspec"),
