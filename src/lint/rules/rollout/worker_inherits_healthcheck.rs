@@ -91,7 +91,7 @@ const DAEMONS: [&str; 11] = [
 /// Reports a queue worker, such as `command: celery worker`, that inherits the `HEALTHCHECK` of its image's web server.
 /// The check requests a port on which the worker doesn't listen.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
-    // The service has chosen its own check, or has no task that could fail one.
+    // Assume that a `healthcheck` key was written for the worker. Without replicas, no task can fail a check.
     if service.healthcheck.is_some() || known_replica_count(service) == Some(0) {
         return;
     }

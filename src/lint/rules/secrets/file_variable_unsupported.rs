@@ -123,8 +123,8 @@ fn is_unsupported(image: &str, name: &str, support: &FileSupport) -> bool {
             ..
         }) => {
             // The image reads the variable `known`. Another name counts only if it is a known mistake, or has `_FILE`
-            // for `__FILE` or the reverse. `known` must then be listed by name, because a pattern such as Grafana's
-            // `GF_*` also matches settings that really take a path.
+            // for `__FILE` or the reverse. For the latter, `known` must be listed by name, because a pattern such as
+            // Grafana's `GF_*` also matches settings that really take a path.
             let has_wrong_underscores = known.replace("__", "_") == name.replace("__", "_")
                 && file_variables(image).iter().any(|(_, file)| file == known);
             known != name && (has_wrong_underscores || *mistaken_name == Some(name))
@@ -184,7 +184,7 @@ fn help_without_variable(service: &Service, since: Option<&str>) -> Help {
 }
 
 /// Reports a `_FILE` variable that an image only reads together with others, which the service lacks. For example,
-/// Nextcloud needs the name, the user and the password of its database all in files.
+/// Nextcloud can need the name, the user and the password of its database all in files.
 fn check_groups(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     let Some(image) = resolved_image_text(service) else { return };
     let mut variables = service.environment.iter().filter(|it| it.name.ends_with("_FILE"));

@@ -32,8 +32,8 @@ struct Setting<'a> {
 pub(super) struct Holders<'a>(BTreeMap<Span, Vec<Setting<'a>>>);
 
 impl<'a> Holders<'a> {
-    /// Indexes each `name: value` of a mapping and each `name=value` of a list in the stack files, by the span of the
-    /// value.
+    /// Indexes the settings in the stack files: a scalar `name: value` of a mapping by the span of its value, and a
+    /// `name=value` of a list by that of the item.
     ///
     /// It reads the files before they are merged, because a password that another file overrides is exposed too.
     pub(super) fn of(stack: &'a Stack, context: &RuleContext<'a>) -> Self {
@@ -67,7 +67,8 @@ impl<'a> Holders<'a> {
     }
 
     /// Returns the variable, label or option whose value has an exposed password, such as `DB_URL` for
-    /// `DB_URL: postgres://shop:hunter2@db`. Returns `None` in a part without names, such as a comment.
+    /// `DB_URL: postgres://shop:hunter2@db`. Returns `None` if it finds none, as in a comment, and for a password in a
+    /// command that has a name of its own.
     pub(super) fn find(&self, exposure: &Exposure, context: &RuleContext) -> Option<Holder> {
         let setting = match exposure.section {
             Section::Comment | Section::Config => return None,
@@ -76,7 +77,7 @@ impl<'a> Holders<'a> {
             _ => self.setting_of(exposure),
         };
         let Some(Setting { name, value }) = setting else {
-            // If a mapping repeats a key, the parsed YAML lacks its first value. Use the name that the search for
+            // There may be no setting, as for a value that a repeated key replaces. Use the name that the search for
             // secrets found.
             let name = exposure.leak.name.clone()?;
             return Some(Holder { name, is_only_password: exposure.leak.kind == LeakKind::Named });

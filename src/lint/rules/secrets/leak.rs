@@ -66,7 +66,7 @@ pub(super) fn report<'f>(
     );
 
     let message = message(exposure, names.holder.as_ref());
-    // A password in an env file that only the deploy script uses never reaches `docker service inspect`.
+    // If the stack doesn't use a password in an env file of the deploy, assume that only the file shows it.
     let readers = if is_only_for_script(exposure, stack, context) {
         READERS_OF_FILE
     } else {
@@ -79,7 +79,7 @@ pub(super) fn report<'f>(
         file_variable: file_variable(exposure, &names, stack),
         has_general_help: help.starts_with_kind(READ_BY_APPLICATION),
         strength: strength(exposure),
-        // A baseline file can have this value as a placeholder, at a lower severity.
+        // An earlier release may have taken the value for a placeholder, so its baseline has a lower severity.
         was_placeholder: was_stand_in(leak.name.as_deref(), context.text(exposure.span)),
         // Scripts that read the password need a change only if it moves into a Docker secret.
         script_step: script_step(exposure, stack)

@@ -86,7 +86,7 @@ impl PasswordNames {
     }
 
     /// Describes an exposed password as its service gets it, so that it can be matched with the account that it logs in
-    /// to. Returns `None` unless it belongs to exactly one service.
+    /// to. Returns `None` without a [`Self::service`], or if no command, health check or receiver has it.
     ///
     /// A *receiver* is a variable of a service that gets the password, perhaps from an anchor or an env file.
     fn credential<'a>(
@@ -136,8 +136,8 @@ pub(super) fn passed_secret(
 
 /// Whether a password is written with `$$` for `$`, so that its real value differs from its text.
 ///
-/// That needs a place that Docker interpolates. It takes an env file, a config and the default in `${NAME:-default}` as
-/// they are, and doesn't read comments.
+/// That needs a place that Docker interpolates. It takes an env file, the file of a config and the default in
+/// `${NAME:-default}` as they are, and doesn't read comments.
 pub(super) fn has_escaped_dollar(
     exposure: &Exposure,
     stack: &Stack,
@@ -193,14 +193,14 @@ fn name_exposed(
     passwords.into_iter().rev().map(|(exposure, names)| (exposure.span, names)).collect()
 }
 
-/// Makes sure that the variable suggested for a password doesn't stand for two different values. If `PASSWORD` is
-/// taken, the service `db` gets `DB_PASSWORD`, or else `PASSWORD` with a number.
+/// Renames the variable suggested for a password if it already stands for another value. If `PASSWORD` is taken, the
+/// service `db` gets `DB_PASSWORD`, or else `PASSWORD` with a number.
 fn choose_variables(
     passwords: &mut [(&Exposure, PasswordNames)],
     stack: &Stack,
     context: &RuleContext,
 ) {
-    // The password for which each name stands. `None` reserves the variables that the stack already uses.
+    // The password for which each name stands. `None` reserves the variables that the stack interpolates.
     let mut values: FxHashMap<String, Option<&str>> =
         stack.variables.iter().map(|it| (it.name.clone(), None)).collect();
     for (number, (exposure, names)) in (1..).zip(passwords) {
@@ -229,7 +229,8 @@ fn choose_secrets(
     // For each password of a client, the index of the password of its account.
     let accounts = accounts(&credentials, stack, context);
 
-    // First name all that aren't clients. If several files repeat one setting of a service, it gets one secret.
+    // First name all that aren't clients. If files repeat a service's setting with the same password, it gets one
+    // secret.
     let mut by_setting = FxHashMap::default();
     for ((exposure, names), _) in
         passwords.iter_mut().zip(&accounts).filter(|(_, account)| account.is_none())

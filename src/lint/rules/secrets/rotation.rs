@@ -67,12 +67,12 @@ pub(super) fn with_rotation(
     let (service, name) = service_and_setting(exposure, names, stack);
     let database =
         service.and_then(|it| recognized_image(it)).filter(|it| it.product.kind == Kind::Database);
-    // Any edit replaces the task, and with it the data that is on no volume.
+    // A new value replaces the task, and with it the data that is on no volume.
     if service.zip(database).is_some_and(|(service, known)| has_data_in_task(service, &known)) {
         help = help.with_cost_if_deployed(CostRole::DataCaveat, DATA_IN_TASK);
     }
 
-    // A database stores a password at its first start, except for those that it applies at each start.
+    // Assume that a database keeps a password from its first start, unless our table lists it in `each_start`.
     let keeps_password = database.is_some_and(|it| !it.program().each_start.contains(&name));
     if DATA_KEYS.iter().any(|it| name.contains(it)) {
         help.with_caveat(DATA_KEY)
@@ -90,8 +90,8 @@ pub(super) fn with_rotation(
 
 /// Returns the service that uses a leaked secret, and the name of its setting there in the form `DB_PASSWORD`.
 ///
-/// A secret in an env file or an anchor belongs to no service. It is then traced to its *receivers*, the variables of
-/// services that get it.
+/// A secret in an env file or under a top-level `x-` key belongs to no service. It is then traced to its *receivers*,
+/// the variables of services that get it.
 fn service_and_setting<'a>(
     exposure: &Exposure,
     names: &PasswordNames,
@@ -103,12 +103,12 @@ fn service_and_setting<'a>(
             .and_then(|it| recognized_image(it))
             .is_some_and(|it| it.product.kind == Kind::Database)
     };
-    // A receiver with more in its value, such as a URL, only uses the password to log in.
+    // Assume that a receiver with more in its value, such as a URL, only uses the password to log in.
     let receivers = names.receivers.iter().filter(|it| exposure.service.is_none() && !it.has_more);
     // Prefer a database, because that is the service which stores the password.
     let receiver = receivers.min_by_key(|it| !is_database(&it.service));
 
-    // The receiver's name describes the secret only if that is the whole value of its line.
+    // The receiver's name describes the secret only if that can be replaced as a whole variable, unlike in a URL.
     let whole_variable =
         receiver.filter(|_| names.replaceable(exposure).is_some()).map(|it| &it.variable);
     let name = whole_variable.or(exposure.leak.name.as_ref()).map_or("", String::as_str);
@@ -120,7 +120,7 @@ fn service_and_setting<'a>(
     (service, name.to_ascii_uppercase().replace('-', "_"))
 }
 
-/// Whether the data directory of a `known` program is certainly on no mount of its service.
+/// Whether a `known` program has a data directory, and no mount of its service can keep that for the next task.
 fn has_data_in_task(service: &Service, known: &RecognizedImage) -> bool {
     // A mount whose path is a variable may hold the data.
     let has_unknown_mount =

@@ -111,8 +111,8 @@ fn check(exposure: &Exposure, stack: &Stack, context: &mut RuleContext) {
 /// Returns the fix that replaces a variable with its `_FILE` variable and an external secret, which the user creates
 /// before the deploy.
 ///
-/// If a client and its database share the secret, the same fix moves both. After moving only one, nothing would show
-/// that they have the same password.
+/// If a client and its database in the same file share the secret, the fix moves both where it can. After moving only
+/// one, nothing would show that they have the same password.
 fn as_secret(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Option<Patch> {
     let PasswordNames { secret, shares_secret, .. } = PasswordNames::of(exposure, stack, context);
     let file = exposure.span.source;
@@ -138,7 +138,7 @@ fn as_secret(exposure: &Exposure, stack: &Stack, context: &RuleContext) -> Optio
 }
 
 /// Returns the edit that makes a service read an exposed password from a `secret`, as with `POSTGRES_PASSWORD_FILE` in
-/// place of `POSTGRES_PASSWORD`. Returns `None` unless that is known to work without further steps.
+/// place of `POSTGRES_PASSWORD`. Returns `None` unless the image is known to take a plain secret for it.
 fn read_from_secret(
     exposure: &Exposure,
     secret: &str,

@@ -24,8 +24,8 @@ pub(super) struct SecretNames<'a> {
 }
 
 impl<'a> SecretNames<'a> {
-    /// Collects the names that a new secret must avoid: the keys of the declared secrets, their names in the swarm, and
-    /// the names of their files in containers.
+    /// Collects the names in this stack that a new secret must avoid: the keys of the declared secrets, their names in
+    /// the swarm, and the names of their files in containers.
     pub(super) fn of(stack: &'a Stack, context: &RuleContext<'a>) -> Self {
         let stack_name = stack.context.stack_name.as_str();
         let declared = stack.secrets.iter().flat_map(|secret| {
@@ -53,7 +53,7 @@ impl<'a> SecretNames<'a> {
     }
 
     /// Reserves and returns a name for the secret that replaces a `variable`. The name of an external secret is global
-    /// in the swarm, so it includes the stack and the service.
+    /// in the swarm, so it includes the stack, and the `service` if there is one.
     ///
     /// For `POSTGRES_PASSWORD` of the service `postgres` in the stack `shop`, it tries `shop_postgres_password`, then
     /// `shop_postgres_postgres_password`, and then the first with a number.

@@ -162,13 +162,13 @@ fn kind_of_value(name: &str) -> &'static str {
 }
 
 /// Returns how likely it is that a program mistakes a path such as `/run/secrets/db` for the value. Returns `None` if
-/// its source code reads such paths.
+/// the repository's source code seems to read such paths.
 fn assumption_about_program(
     service: &Named<Service>,
     stack: &Stack,
     context: &RuleContext,
 ) -> Option<Assumption> {
-    // The repository has the source code only of an image that it builds.
+    // Assume that the repository has the source code only of an image that it builds.
     if !is_built(service, stack) {
         return Some(Assumption::Likely);
     }
@@ -181,7 +181,7 @@ fn assumption_about_program(
         .filter(|_| context.surroundings.files.is_some());
     match code.and_then(|it| it.reads_secret_paths(context.files())) {
         Some(true) => None,
-        // The source code is missing, or too large to search in full.
+        // The source code is missing, has only shell scripts, or has too many files to search in full.
         None => Some(Assumption::Possible),
         Some(false) => Some(Assumption::Likely),
     }

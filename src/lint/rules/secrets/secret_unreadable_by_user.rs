@@ -98,7 +98,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     }
 }
 
-/// Reports a secret in a `_FILE` variable of an image that demands a certain mode or owner for it. For example,
+/// Reports a secret in a `_FILE` variable that lacks the mode or the owner which the image demands. For example,
 /// Elasticsearch exits if the secret in `ELASTIC_PASSWORD_FILE` has Swarm's default mode.
 fn check_file_variables(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for variable in &service.environment {
@@ -117,8 +117,7 @@ fn check_file_variables(service: &Named<Service>, stack: &Stack, context: &mut R
         let mode = file.mode.as_ref().map_or(DEFAULT_MODE, |it| it.value);
         let source = backticked(text(file.source.as_ref()));
         let name = backticked_name(service);
-        // `owner` is the user that our table has for the image. If the service or its image names one, `check` tests
-        // that user instead.
+        // `owner` is the user who has to read the file. Skip it if `check` already tests the container's user.
         let owner = reader.owner.filter(|_| unprivileged_user(service, stack).is_none());
         let cannot_read = |owner: &String| {
             !may_read(&User { name: owner, group: None, is_number: true }, file, mode)

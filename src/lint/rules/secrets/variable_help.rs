@@ -34,7 +34,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
     let receiver = names.only_receiver();
     let name = receiver.map_or(&holder.name, |it| &it.variable).as_str();
     let service = names.service.as_ref().and_then(|it| stack.service(it));
-    // A secret can replace the whole variable, unless the password is only a part of it, as in a URL.
+    // A secret can replace the whole variable for a plain password or a login such as `NEO4J_AUTH`, but not for a URL.
     let is_replaceable =
         names.replaceable(exposure).is_some() && receiver.is_none_or(|it| !it.has_more);
     // The variable takes a path, but was given the password itself.
@@ -107,7 +107,7 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
         _ if is_in_file_of_deploy(exposure, stack) && holder.is_only_password => {
             edit_receivers(&names, &further, leftover, stack, context).or_maybe(keep_out_of_git())
         }
-        // No way is known to make the image read the file, so the application has to.
+        // The service is unknown, or no way to make its image read the file is known. Leave that to the application.
         _ => read_by_application(secret, &further, removal).or_maybe(keep_out_of_git()),
     }
 }
@@ -115,11 +115,11 @@ pub(super) fn variable_help(exposure: &Exposure, stack: &Stack, context: &RuleCo
 /// The number of variables that get a step of their own in one help.
 const MOST_EDITS: usize = 5;
 
-/// Returns the help for a password in an env file of the deploy, with a step for each *receiver*: a variable of a
-/// service that uses it, such as `POSTGRES_PASSWORD: ${DB_PASS}`.
+/// Returns the help for a password in an env file of the deploy, with steps for up to [`MOST_EDITS`] *receivers*: the
+/// variables of services that use it, such as `POSTGRES_PASSWORD: ${DB_PASS}`.
 ///
 /// Those steps come before the `last` one, which removes the password. After that, Docker rejects `${DB_PASS:?}`, and
-/// passes an empty value for `${DB_PASS}`. `further` has the steps for health checks, commands and scripts.
+/// passes an empty value for `${DB_PASS}`. `further` has the [`further_steps`].
 fn edit_receivers(
     names: &PasswordNames,
     further: &[&str],
@@ -159,7 +159,7 @@ fn edit_receivers(
 }
 
 /// Returns the steps that replace a `receiver`, a service's variable that gets a password, with the `_FILE` variable of
-/// its image. Returns `None` unless the `secret` can hold just the password.
+/// its image. Returns `None` unless the service reads such a variable, and the `secret` can hold just the password.
 fn exact_edit(
     receiver: &Receiver,
     secret: &str,
@@ -179,8 +179,8 @@ fn exact_edit(
     Some(steps)
 }
 
-/// Returns the steps for everything else that needs a password once it moves into a secret: health checks, commands,
-/// the other services that get it, and the scripts of the deploy.
+/// Returns the steps for the other known readers of a password that moves into a secret: health checks, commands, the
+/// other services that get it, and the scripts of the deploy.
 fn further_steps(exposure: &Exposure, names: &PasswordNames, stack: &Stack) -> Vec<String> {
     let mut steps = Vec::new();
     // A health check or a command can read the container's variable, as in `$$DB_PASSWORD`.

@@ -58,7 +58,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports the options and variables that turn off the verification of TLS certificates.
+/// Reports the known options and variables that turn off the verification of TLS certificates.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     for (option, written) in &effective_startup_options(service, stack) {
         // An option without a value is switched on.

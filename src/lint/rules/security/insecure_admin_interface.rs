@@ -383,8 +383,9 @@ fn dashboard_router<'a>(
         .min_by_key(|(_, is_protected)| *is_protected)
 }
 
-/// Returns the ports of the container that a finding of this rule leaves without a login, such as 8080 for Traefik's
-/// `--api.insecure`. The caller uses them to find the published ports that the finding is about.
+/// Returns the ports of the container that the settings of a service may open without a login, such as 8080 for
+/// Traefik's `--api.insecure`. If no setting is tied to a port, returns all that the service publishes. The caller uses
+/// them to find the published ports that a finding of this rule is about.
 pub fn admin_ports(service: &Named<Service>, stack: &Stack) -> Vec<u32> {
     let has_variable = |name: &str| service.environment.iter().any(|it| it.name.value == name);
     let apis =

@@ -68,7 +68,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
             .proxies()
             .flat_map(|it| it.entry_points_of(router))
             .filter_map(|it| it.options);
-        // Any middleware may redirect to HTTPS. Traefik's options can also give the entry point TLS or a redirect.
+        // Assume that any middleware redirects to HTTPS. Traefik's options can also give the entry point TLS or a
+        // redirect.
         let may_be_encrypted = router.may_have("tls")
             || router.may_have("middlewares")
             || entry_point_options.any(|it| it.has("http.tls") || it.has("http.redirections"));

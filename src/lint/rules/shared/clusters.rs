@@ -53,8 +53,8 @@ pub(crate) fn clusters(stack: &Stack) -> Vec<Members<'_>> {
     found
 }
 
-/// Returns those of the `services` that form a cluster. They all have the same image, and the same `family`: a MongoDB
-/// replica set, a numbered name such as `etcd1`, or neither.
+/// Returns those of the `services` that form a cluster. They all have the same image repository, and the same `family`:
+/// a MongoDB replica set, a numbered name such as `etcd1`, or neither.
 ///
 /// `mentions` says which services the variables and commands of the stack name.
 fn cluster_among<'a>(

@@ -24,13 +24,13 @@ pub struct DataDirectory<'a> {
 
 impl<'a> DataDirectory<'a> {
     /// Finds the data directory of a service's program, such as `/var/lib/mysql`, and the mount that holds it. Returns
-    /// `None` if the program or its directory is not known, or its data can be lost without harm.
+    /// `None` if the program or the place of its data is not known, or its data can be lost without harm.
     pub fn of(spec: &'a ServiceSpec) -> Option<Self> {
         let container = &spec.task_template.container_spec;
         let known = image::recognize_image(&container.image).filter(RecognizedImage::is_keeper)?;
         // A variable such as `PGDATA` overrides the default directory.
         let path = moved_directory(spec, &known).or_else(|| known.data())?.trim_end_matches('/');
-        // An unknown variable hides the directory.
+        // A `$` marks a directory that is not known, as when it comes from an unknown variable.
         if path.contains('$') {
             return None;
         }

@@ -105,8 +105,8 @@ fn is_of_container(it: &VariableUse, stack: &Stack, context: &RuleContext) -> bo
     service.environment.iter().any(has) || sets_variable(context.text(it.place.span), &it.name)
 }
 
-/// Whether a shell in the container reads the command or health check that has this `variable`. Only then would
-/// `$$NAME` be expanded there.
+/// Whether the stack file shows that a shell in the container reads the command or health check that has this
+/// `variable`. It takes a shell to expand `$$NAME` there.
 pub(crate) fn is_read_by_shell(
     variable: &VariableUse,
     stack: &Stack,
@@ -115,7 +115,7 @@ pub(crate) fn is_read_by_shell(
     // The path is like `services.web.command`.
     let [_, name, key, ..] = variable.path.as_slice() else { return false };
     let Some(service) = stack.service(name) else { return false };
-    // A text that assigns the variable, as in `for NAME in …`, is a shell script.
+    // Assume that a text which assigns the variable, as in `for NAME in …`, is a shell script.
     if sets_variable(context.text(variable.place.span), &variable.name) {
         return true;
     }

@@ -42,8 +42,8 @@ struct KeptVariable<'a> {
     is_needed: bool,
 }
 
-/// Adds a warning to the help and the fix of each finding that would change a variable which a program reads only at
-/// its first start, such as `POSTGRES_USER`. An existing volume keeps the old value.
+/// Adds a warning to the help and the fix of the findings that are known to change a variable which a program reads
+/// only at its first start, such as `POSTGRES_USER`, if a mount keeps the old value.
 pub(crate) fn warn_about_kept_values(findings: &mut [Finding<Stated>], stack: &Stack) {
     // The variables are collected only once a finding needs them.
     let mut kept = None;
@@ -99,7 +99,7 @@ pub enum FirstValues<'a> {
 
 impl<'a> FirstValues<'a> {
     /// Returns where a `known` program stores the values of its first start, such as its admin password. Returns `None`
-    /// if they don't outlast a task.
+    /// if they are not known to outlast a task.
     pub fn of(service: &'a Service, known: &RecognizedImage) -> Option<Self> {
         let has_variable =
             |prefix: &str| service.environment.iter().any(|it| it.name.starts_with(prefix));

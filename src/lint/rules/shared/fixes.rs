@@ -49,7 +49,7 @@ pub(crate) fn declare(
     if name.is_empty() || !name.chars().all(is_allowed) {
         return None;
     }
-    // A deploy can join files, as with `-c <(cat common.yml stack.yml)`, and the result can't have the section twice.
+    // A deploy can join files, as with `-c <(cat common.yml stack.yml)`, and the result must not repeat the section.
     let mut joined = context.stack().into_iter().flat_map(|it| it.files_joined_with(source));
     if joined.any(|it| it.document.root.get(section).is_some()) {
         return None;

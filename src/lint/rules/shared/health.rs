@@ -101,7 +101,7 @@ impl<'a> HealthCommand<'a> {
             matches!(it.program(), "exit" | "false" | "kill") && !is_success(it)
         };
 
-        // The last command decides the result. One from a variable may be `true`.
+        // Assume that the last command decides the result. One from a variable may be `true`.
         let always_passes = |it: &ProgramInvocation| {
             is_success(it) || matches!(it.program(), ":" | "true") || it.program().starts_with("${")
         };

@@ -68,8 +68,8 @@ pub(crate) fn can_be_config(mount: &Mount, stack: &Stack) -> bool {
             .is_some_and(|it| it.possible_configs.contains_key(text(mount.source.as_ref())))
 }
 
-/// Returns the fix that removes the bind mount of a file, gives the service a config at the same path, and declares
-/// that config with the relative path `file`.
+/// Returns the fix that removes the bind mount of a file, and gives the service a config at the same path. A new config
+/// is declared with the relative path `file`.
 pub(crate) fn replace_with_config(
     service: &Named<Service>,
     mount: &Mount,
@@ -120,7 +120,7 @@ fn is_shared_or_overriding(service: &Named<Service>, mount: &Mount, stack: &Stac
     is_shared || lists.flatten().any(has_target)
 }
 
-/// Returns the name of the config that replaces a mount: that of an existing config for the same file, or else a free
+/// Returns the name of the config that replaces a mount: that of a suitable config for the same file, or else a free
 /// one such as `nginx_conf` or `nginx_conf-2`.
 fn config_name(service: &Service, mount: &Mount, stack: &Stack) -> Option<String> {
     let index = MountIndex::of(stack);
