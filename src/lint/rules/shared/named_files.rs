@@ -45,8 +45,8 @@ pub(crate) struct MissingFile<'a> {
     pub line: usize,
 }
 
-/// Returns the mounted files of a service that contain `start`, such as `/run/secrets/`, and whose settings reach its
-/// program as they are written.
+/// Returns the mounted files of settings that contain `start`, such as `/run/secrets/`, and that probably reach the
+/// program of a service as they are written.
 pub(crate) fn settings_with<'a>(
     start: &str,
     service: &Service,
@@ -75,8 +75,8 @@ pub(crate) fn is_shared(file: &MountedText, stack: &Stack) -> bool {
     stack.services.iter().filter(|it| mounts_it(it)).nth(1).is_some()
 }
 
-/// Returns the literal paths in a `file` of settings that begin with `start`, such as `/run/secrets/`, and that the
-/// containers of a service lack.
+/// Returns the literal paths in a `file` of settings that begin with `start`, such as `/run/secrets/`, and that nothing
+/// seems to give to the containers of a service. It stops reading once it has [`MOST_NAMED`] of them.
 pub(crate) fn missing_files<'a>(
     start: &str,
     file: &MountedText<'a>,

@@ -26,8 +26,9 @@ pub(crate) fn node_mounts(service: &Service) -> impl Iterator<Item = &Text> {
     sources.filter(|it| OF_NODE.contains(&it.trim_end_matches('/')))
 }
 
-/// Returns the mount, such as `/proc`, because of which each task of a global service answers only about its own node,
-/// as an exporter of metrics does. Returns `None` if any task can serve a request on this `port`.
+/// Returns the mount, such as `/proc`, which suggests that each task of a global service answers only about its own
+/// node, as an exporter of metrics does. Returns `None` without one, or if any task can probably serve a request on
+/// this `port`.
 pub(crate) fn speaks_for_node(service: &Service, port: Option<u32>) -> Option<&Text> {
     if !service.is_global() {
         return None;

@@ -34,8 +34,8 @@ struct Guess {
 }
 
 impl Dependencies {
-    /// Works out which services of a stack have to be updated before which. The evidence is `depends_on`, the addresses
-    /// that services connect to (`calls`), and the services that migrate a database.
+    /// Works out which services of a stack have to be updated before which. The main evidence is `depends_on`, the
+    /// addresses that services connect to (`calls`), and the services that migrate a database.
     pub fn of(stack: &Stack, calls: &[ServiceCall]) -> Self {
         let mut found = Self::default();
         for service in &stack.services {
@@ -101,8 +101,8 @@ impl Dependencies {
         }
     }
 
-    /// Orders each service that migrates a database before the other users of that database, and before the program
-    /// that it belongs to.
+    /// Orders each service that migrates a database before the services that share one of its needs, such as that
+    /// database, and before those with the same image.
     fn add_migrations(&mut self, stack: &Stack) {
         let (migrations, others): (Vec<_>, Vec<_>) =
             stack.services.iter().partition(|it| is_migration(it));
@@ -315,14 +315,14 @@ fn callees(call: &ServiceCall) -> impl Iterator<Item = &ServiceId> {
     target.into_iter().filter(|it| it.shares_network != Some(false)).flat_map(CallTarget::owners)
 }
 
-/// Returns the dependencies that the addresses in shared env files suggest. They are guesses, because not every service
-/// that reads such a file uses each address in it.
+/// Returns the dependencies that the uncertain addresses in env files suggest. For example, if several services read
+/// one file, not all of them need to use each address in it.
 fn guesses(stack: &Stack, calls: &[ServiceCall]) -> Vec<Guess> {
     let is_store = |id: &ServiceId| id.find(stack).and_then(|service| store(service)).is_some();
     let shared = calls.iter().filter(|it| {
         it.is_guess && it.source == CallSource::EnvFile && it.role == AddressRole::Connect
     });
-    // A data store reads such a file for its password, and calls nothing in it.
+    // Assume that a data store reads such a file only for its password, and calls nothing in it.
     let shared: Vec<&ServiceCall> =
         shared.filter(|it| it.target().is_some() && !is_store(&it.caller)).collect();
     let callers: BTreeSet<&ServiceId> = shared.iter().map(|it| &it.caller).collect();

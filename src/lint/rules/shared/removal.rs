@@ -16,8 +16,8 @@ pub struct Heir<'a> {
     pub waits_for_tasks: bool,
 }
 
-/// Returns the services of a deploy that newly take a published port or the writable storage of an `old` one. They can
-/// start only once it is removed.
+/// Returns the services of a deploy that newly take a published port or the writable storage of an `old` one. It should
+/// be removed before they start.
 pub fn heirs<'a>(old: &ServiceSpec, specs: &'a Specs, running: &DeployedState) -> Vec<Heir<'a>> {
     let heirs = specs.services.values().filter_map(|spec| {
         // A port or storage that the running version already has is no new conflict.
@@ -47,8 +47,8 @@ pub fn takes_own_storage(new: &ServiceSpec, old: &RunningService, diff: &Diff) -
     written_sources(&old.spec).any(|it| writes_to(new, it) && !is_shared(it))
 }
 
-/// Whether the version that runs before a deploy still needs the `old` service, or probably does. The service should
-/// then be removed only after the deploy.
+/// Whether the version that runs before a deploy still needs the `old` service, or probably does. Unless it has
+/// [`heirs`], the service should then be removed only after the deploy.
 pub(crate) fn is_in_use(old: &ServiceSpec, diff: &Diff) -> bool {
     // The running versions of the services that remain in the stack.
     let staying = || diff.specs.services.values().filter_map(|it| diff.running.service(&it.name));

@@ -25,8 +25,8 @@ pub(crate) struct DatabaseCallers<'a> {
 }
 
 impl DatabaseCallers<'_> {
-    /// Returns the names of the services that call a `database`, now or after the deploy. They have to wait while its
-    /// data is restored.
+    /// Returns the names of the services that call a `database`, or probably do, now or after the deploy. They have to
+    /// wait while its data is restored.
     pub(crate) fn of(&self, database: &str) -> BTreeSet<String> {
         let Self { diff, facts, dependencies } = *self;
         // The stack files show the callers in this stack.
@@ -49,8 +49,9 @@ impl DatabaseCallers<'_> {
 }
 
 impl Restores {
-    /// Finds the databases that a deploy starts without their data, so that their callers have to wait for a restore. A
-    /// *lock* is a Docker config that records such a wait in the swarm.
+    /// Finds the databases whose callers have to wait for a restore, because this deploy or an earlier one leaves their
+    /// data behind, and the restores that this deploy gives up. A *lock* is a Docker config that records such a wait in
+    /// the swarm.
     ///
     /// `findings` include those that ignore comments accept. `dependencies` is a closure because it is slow, and most
     /// deploys don't need it.
@@ -132,8 +133,8 @@ impl Restore {
                 .iter()
                 .flat_map(|it| &it.all)
                 .any(|it| it.state == TaskState::Running);
-            // A *writer* can be stopped by scaling it to 0. Other callers, such as jobs and global services, matter
-            // only while they have a running task.
+            // A *writer* can be stopped by scaling it to 0. Other callers, such as jobs and global services, are listed
+            // as unscalable only while they have a running task.
             match replicas_of_writer(service, all_callers.diff.running) {
                 Some(replicas) => writers.push(Writer { name, replicas, has_task }),
                 None if has_task => unscalable_callers.push(name),

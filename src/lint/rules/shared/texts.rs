@@ -26,8 +26,8 @@ pub(crate) fn each<'a>(stack: &'a Stack, each: &mut dyn FnMut(&[&'a str], KeyOrT
     }
 }
 
-/// Calls `each` for every key and string below the given `keys` of each service, such as `environment`, with the path
-/// that leads to it. Like [`each`], it visits the files as they are written.
+/// Calls `each` for every key and string that is written below the given `keys` of a service, such as `environment`,
+/// with the path that leads to it. It skips what a service gets through an alias or a merge key.
 pub(crate) fn of_services<'a>(
     stack: &'a Stack,
     keys: &[&str],

@@ -119,7 +119,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         }
     }
 
-    // A database's data directory gets other advice, because a node that has the same path still lacks the data.
+    // The data directory of a known program with one task gets other advice, because a node that has the same path
+    // still lacks the data.
     let data = source_of_data(service, stack);
     for (source, directory) in host_directories {
         let message = format!(

@@ -93,7 +93,7 @@ fn check_own(service: &Named<Service>, stack: &Stack, context: &mut RuleContext)
     }
 }
 
-/// Reports `type: volume` mounts of external volumes that the inventory lists as cluster volumes.
+/// Reports `type: volume` mounts of external volumes that the inventory lists with the driver of a cluster volume.
 fn check_external(
     service: &Named<Service>,
     deployment: &StackOnCluster,
@@ -104,7 +104,7 @@ fn check_external(
         let Some(volume) = external else { continue };
         let name = volume.value.name.as_ref().map_or(&volume.name.value, |it| &it.value);
         let mut known = deployment.cluster.volumes.iter().flatten();
-        // A cluster volume has a CSI plugin as its driver. One with the default driver is an ordinary volume.
+        // A cluster volume has a CSI plugin as its driver. An entry without one may be an ordinary volume.
         let is_plain = |driver: &str| matches!(driver, "" | "local");
         if !known.any(|it| it.name.value == *name && !is_plain(&it.driver)) {
             continue;

@@ -87,7 +87,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports a known program whose data is on no mount, so that each new task starts without it.
+/// Reports a known program whose data no mount keeps, so that each new task starts without it.
 ///
 /// The data directory can come from the command (*drives*, as in MinIO's `server /data`), from a variable such as
 /// `PGDATA`, or from the image's default. The service is skipped if its data may be somewhere else.
@@ -96,7 +96,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     // The directory can depend on the version, and the date decides which one `latest` is.
     let known = known.as_of(stack.today);
 
-    // Our table has no data directory for some cluster stores, because it is configurable. Any volume may then hold it.
+    // Our table has no data directory for some cluster stores, such as etcd. Any mount may then hold the data.
     if known.product.kind == Kind::Quorum
         && known.product.data.is_empty()
         && service.volumes.is_empty()
@@ -179,7 +179,7 @@ fn check_drives(
     stack: &Stack,
     context: &mut RuleContext,
 ) {
-    // URLs and ranges such as `/disk{1...4}` are not checked.
+    // No drive is checked if one is not a plain absolute path, such as a URL or the range `/disk{1...4}`.
     let Drives::Directories(paths) = drives else { return };
     // A variable can override the directories of the command, and an env file that wasn't read may set it.
     if has_unknown_variable(service) {
@@ -210,8 +210,8 @@ fn check_moved_directory(
     // MinIO also takes URLs, lists and patterns such as `/disk{1...4}`.
     let is_one_directory = path.starts_with('/') && !path.contains([' ', '{']);
     let data = known.program().data.iter().find(|it| known.data() == Some(it.path.as_str()));
-    // If the path is inside the image's own `VOLUME`, Docker mounts an anonymous volume there. That hides the mounts
-    // of parent directories. `is_plain` means that the image declares no `VOLUME`.
+    // If the path is inside the image's own `VOLUME`, Docker mounts an anonymous volume there. That hides the mounts of
+    // parent directories. `is_plain` means that the image declares no `VOLUME` at its data directory.
     let own_volume = data.filter(|it| !it.is_plain && path_contains(&it.path, path));
     let is_visible = |target: &&Text| own_volume.is_none_or(|it| path_contains(&it.path, target));
     let may_be_kept = mount_targets(service)

@@ -64,7 +64,7 @@ pub(crate) const RULE: Rule = Rule {
     ..Rule::DEFAULT
 };
 
-/// Reports a `tmpfs` that contains the data directory of a known program whose data must not be lost.
+/// Reports a `tmpfs` that contains the default data directory of a known program whose data must not be lost.
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let Some(known) = recognized_image(service).filter(RecognizedImage::is_keeper) else { return };
     // The directory can depend on the version, and the date decides which one `latest` is.

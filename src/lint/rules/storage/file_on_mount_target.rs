@@ -127,7 +127,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
 
 /// Reports a mount inside a read-only bind mount whose source lacks the mount point, which Docker then can't create.
 ///
-/// For example, `./site:/srv:ro` next to `cache:/srv/cache` fails unless the repository has `site/cache`.
+/// For example, `./site:/srv:ro` next to `cache:/srv/cache` fails unless `site/cache` exists.
 fn check_read_only(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let files = context.files();
     // In the files of a commit, a directory only shows through the files below it.
@@ -137,7 +137,7 @@ fn check_read_only(service: &Named<Service>, stack: &Stack, context: &mut RuleCo
     };
     let lacks = |outer: &Mount, point: &Path| {
         let directory = Path::new(text(outer.source.as_ref()));
-        // Only a directory of the repository shows what the node has.
+        // Only a source in the stack's directory is checked. Assume that the node has the same files there.
         let is_in_repository = directory.starts_with(&stack.working_dir) && exists(directory);
         // A path that Git ignores can be missing here, and still exist on the node.
         is_in_repository && !exists(point) && !files.is_ignored(point)

@@ -104,7 +104,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
         let Some(known) = known_or_base(service, deployment.stack) else { continue };
         let old = diff.running.service(&change.name);
         let Some((old, new)) = old.zip(deployment.spec(service)) else { continue };
-        // A serving task in a real swarm proves that the program has started before.
+        // A serving task in a real swarm is taken as proof that the program has started before.
         let is_running = diff.running.is_real_swarm() && old.versions().serving().next().is_some();
         let old = &old.spec.task_template.container_spec;
         let new = &new.task_template.container_spec;
@@ -134,7 +134,7 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
                 corrected_variable(name, service, &known, change, old).filter(|_| can_be_corrected)
             };
             let Some(span) = changed.or_else(corrected) else { continue };
-            // Undoing the last update brings back the value that the data still has.
+            // Assume that undoing the last update brings back the value that the data still has.
             let revert = facts.running.reverts.of(&service.name.value);
             if revert.is_some_and(|it| it.restores(|path| affects_first_value(path, name, target)))
             {
@@ -157,8 +157,8 @@ fn check(diff: &Diff, deployment: &StackOnCluster, context: &mut RuleContext) {
     }
 }
 
-/// Whether the field of a spec at this `path` can set the variable `name`, or decides where the data with its first
-/// value is. `target` is that of the mount with the data.
+/// Whether the field of a spec at this `path` is a variable that starts with `name`, a secret, or a setting that
+/// locates the data with the first value: `PGDATA`, or the mount at `target`.
 fn affects_first_value(path: &str, name: &str, target: Option<&str>) -> bool {
     let variable = format!(".Env[{name}");
     let mount = format!(".Mounts[{}]", target.unwrap_or_default());
@@ -214,7 +214,7 @@ fn changed_variable(
 /// Returns the place of a variable that a change adds to correct the setting `name`, which comes too late for data that
 /// exists already.
 ///
-/// The program has started with a wrong value in two cases. It took the path of a secret for the value, as in
+/// The old value counts as wrong in two cases. The program took the path of a secret for the value, as in
 /// `POSTGRES_PASSWORD: /run/secrets/login`. Or it used its default password, because the variable was absent or had a
 /// name that it ignores. Any other old value may be the same as that in the new secret.
 fn corrected_variable(
@@ -252,7 +252,8 @@ fn corrected_variable(
                 && (value.starts_with("/run/secrets/")
                     || (value.starts_with('/') && secret_at(old, value).is_some()))
         }
-        // Without a value, the program took its default password, unless a script or a config file set one.
+        // Without a value, assume that the program took a default password, unless a script or a config file may have
+        // set one.
         _ => is_password(name) && !may_set_elsewhere(name, known, old),
     };
     was_wrong.then(|| added.name.span())

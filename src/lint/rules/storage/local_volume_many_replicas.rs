@@ -85,7 +85,7 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
         return;
     }
 
-    // Only files that the replicas write can differ between nodes, and each replica can rebuild a cache.
+    // Replicas that only read don't make their volumes differ, and each replica can rebuild a cache.
     let data_mounts = service.volumes.iter().filter(|it| is_writable(it) && !is_cache(it));
     for (mount, volume) in data_mounts.filter_map(|it| Some((it, local_volume(it, stack)?))) {
         let help = if has_certificates(service, mount, stack) {

@@ -81,7 +81,8 @@ pub(crate) const RULE: Rule = Rule {
 fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     let nodes = &stack.context.nodes;
     let can_move = nodes.has_several_nodes_for(service);
-    // If the nodes are known, `local-volume-on-several-nodes` reports a service whose constraints allow several.
+    // If the nodes are known, a service with constraints is left to `local-volume-on-several-nodes`. That rule covers
+    // neither external volumes nor those of a replica slot.
     let is_left_to_other_rule =
         matches!(nodes, SwarmNodes::Known { .. }) && !service.constraints().is_empty();
     // An invalid constraint may be meant to pin the service, so don't ask for another.
@@ -129,7 +130,7 @@ fn check_scripted(service: &Named<Service>, stack: &Stack, context: &mut RuleCon
     else {
         return;
     };
-    // The script creates the volume on the manager that deploys.
+    // Assume that the script creates the volume on the manager that deploys.
     let nodes = &stack.context.nodes;
     let can_leave = if nodes.force_off_manager(service) {
         HoldsOnNodes::Yes

@@ -204,8 +204,8 @@ impl MountedFile<'_> {
         !is_prometheus || may_have_option
     }
 
-    /// Returns whether an edit takes effect because the program reads the file again by itself. Returns `None` if it is
-    /// not known to do so.
+    /// Returns whether an edit takes effect because the program reads the file again by itself. Returns `None` if no
+    /// such reload is expected.
     fn by_reloading(&self, stack: &Stack) -> Option<ConfigUptake> {
         // Git replaces a file instead of editing it, and a task that mounts only that file keeps seeing the old one.
         if self.is_alone {
@@ -249,7 +249,8 @@ impl MountedFile<'_> {
             self.target.ends_with(&reload.suffix)
                 && !reload.except.iter().any(|it| self.target.contains(it))
         };
-        // Prometheus reloads its targets but not its rules. Both are YAML files, but only the targets are a list.
+        // By default, Prometheus reloads its targets but not its rules. Both can be YAML files, but only the targets
+        // are a list.
         is_enabled && is_watched() && (!reload.is_list || self.is_yaml_list())
     }
 

@@ -220,8 +220,8 @@ fn with_hard(options: &Text) -> Option<Patch> {
     Patch::part(options.place, &(start..start + "soft".len()), "hard")
 }
 
-/// Reports `credentials=FILE` among the mount `options` of a CIFS volume. Docker doesn't read that file, so the mount
-/// fails unless the options also have a password or log in as a guest.
+/// Reports `credentials=FILE` among the mount `options` of a CIFS volume, because Docker doesn't read that file.
+/// Options that also have a password or `guest` are accepted.
 fn check_credentials_file(options: &Text, volume: &str, context: &mut RuleContext) {
     let has = |names: &[&str]| {
         let mut written = options.value.split(',').filter_map(|it| it.split('=').next());

@@ -170,8 +170,8 @@ fn report(
         }
     };
 
-    // `./data` works as long as the task runs on the manager that deploys. So the finding is a warning if the task can
-    // run elsewhere, or must, as with `node.role == worker`. Otherwise it is info.
+    // `./data` is at risk if the task can run on another node than the manager that deploys, or must, as with
+    // `node.role == worker`.
     let nodes = &stack.context.nodes;
     let must_leave = nodes.force_off_manager(service);
     let can_move =
@@ -269,8 +269,9 @@ fn starts_with_home_or_pwd(written: &str) -> bool {
     matches!(name, Some("HOME" | "PWD"))
 }
 
-/// Whether Docker made the source of a bind mount absolute, because it is relative or has a relative default.
-/// `written` is its text in the file, such as `./data` or `${DATA:-./data}`, and `source` is the resolved path.
+/// Whether Docker probably made the source of a bind mount absolute, because it is relative or comes from a variable
+/// with a relative value or default. `written` is its text in the file, such as `./data` or `${DATA:-./data}`, and
+/// `source` is the resolved path.
 fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
     // There is no path to judge if it is unknown, empty, or a template that the node fills in.
     if FieldValue::of(source).is_unknown() || source.value.is_empty() || source.value.contains("{{")
@@ -280,7 +281,7 @@ fn is_relative(written: &str, source: &Text, stack: &Stack) -> bool {
     if !written.starts_with('$') {
         // In `C:\data:/data`, the text before the first colon is a Windows drive.
         let is_drive = written.len() == 1 && written.starts_with(char::is_alphabetic);
-        // Test for the start of a relative path, because the text can also be YAML syntax, such as the alias `*data`.
+        // Test for the start of a relative path, because the text can also start with YAML syntax, such as `>-`.
         return !is_drive
             && written.starts_with(|it: char| it.is_alphanumeric() || ".~_".contains(it));
     }

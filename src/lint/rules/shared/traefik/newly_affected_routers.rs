@@ -43,9 +43,7 @@ pub(crate) fn report_further_routers(
 }
 
 /// Whether the change adds the router of a `fault` to others that already used the missing `entry_point`. Returns
-/// `None` if the fault is not in the labels of a service.
-///
-/// `users` returns the labels that give a router this entry point.
+/// `None` if the fault is not in the `deploy.labels` of a service.
 fn spreads_old_fault(
     fault: &TraefikFault,
     entry_point: &str,

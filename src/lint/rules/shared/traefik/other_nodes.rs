@@ -54,19 +54,19 @@ pub(crate) fn check(
     context: &mut RuleContext,
 ) {
     let StackOnCluster { stack, cluster, .. } = *deployment;
-    // Traefik's own labels are not at risk, because it runs next to them.
+    // Assume that Traefik watches its own node, and so finds its own labels.
     if service.labels.is_empty() || is_traefik(service) {
         return;
     }
 
-    // There is a view for each Traefik that reads container labels. One of them must find a router for this service.
+    // Each view is that of a Traefik that reads container labels. One of them must find a router for this service.
     let views = &traefik_routing_table(stack).container_views;
     let router_in = |view: &ProxyView| {
         let entry = view.entry(&service.name).filter(|_| view.reads(&service.name))?;
         Some(entry.labels.router()?.name_at.place)
     };
     let Some(router) = views.iter().find_map(router_in) else { return };
-    // A router in `deploy.labels` works on any node.
+    // A router in `deploy.labels` doesn't depend on the node of the task.
     if TraefikLabels::of(service).router().is_some() {
         return;
     }
@@ -75,7 +75,8 @@ pub(crate) fn check(
     let Some(own) = EligibleNodes::of(service, cluster) else { return };
     let watched = views.iter().map(|it| EligibleNodes::of(socket_holder(it, stack)?, cluster));
     let Some(watched) = watched.collect::<Option<Vec<_>>>() else { return };
-    // A service with a task on each node that a Traefik may watch, such as a global one, is always found.
+    // A Traefik finds a service that has a task on each node that it may watch, such as a global one without
+    // constraints.
     if watched.iter().any(|it| own.cover(it)) {
         return;
     }

@@ -51,7 +51,7 @@ impl Finding {
         if self.rule == route_removed::RULE.id {
             return;
         }
-        // An explained route gets no finding of its own, so only a warning or an error about a fault can stand for it.
+        // An explained route can lose its own finding, so only a warning or an error about a fault can stand for it.
         let can_explain =
             self.route_faults().next().is_some() && self.severity >= Severity::Warning;
         if !can_explain {
@@ -88,7 +88,7 @@ impl Finding {
     }
 
     /// Adds to this `routed-without-login` finding that the routes of its service lose their authentication in this
-    /// change. Those `routes` are marked as explained, so that they get no finding of their own.
+    /// change. Those `routes` are marked as explained, so that they need no finding of their own.
     fn explain_logins<'r>(
         &mut self,
         stack: &str,
@@ -201,10 +201,10 @@ impl RouteChange {
             })
     }
 
-    /// Returns the place in the stack file at which to report this change of a route: the edited label if there is one,
-    /// or else a key above it.
+    /// Returns the place in the stack file at which to report this change of a route, such as an edited label,
+    /// Traefik's `ports`, or the name of a service.
     ///
-    /// `cause` is the service whose edit changes the route. That can be the route's `owner`, which has its labels, or
+    /// `cause` is the service to which the change is attributed, such as the route's `owner`, which has its labels, or
     /// the `proxy` that serves it.
     pub(in crate::rules) fn span(&self, diff: &Diff, stack: &Stack) -> Option<Span> {
         // The stack may not have the service any more.
@@ -221,10 +221,10 @@ impl RouteChange {
 
         let router = format!(".routers.{}.", self.route.router);
         let place = if self.closed_port.is_some() && self.cause == self.route.proxy {
-            // Traefik stops publishing the port of the route.
+            // The route no longer answers on one of Traefik's published ports.
             service.key("ports")
         } else if self.cause == self.route.proxy && self.cause != self.route.owner {
-            // Another edit of Traefik affects the route of a different service, so point at its name.
+            // The cause is Traefik, but the route is not in its labels, so point at its name.
             None
         } else {
             // Prefer a label of this route's router. A removed label has no line, so `deploy` stands for it.

@@ -32,10 +32,10 @@ pub(super) struct DataHomes<'a> {
 }
 
 impl<'a> DataHomes<'a> {
-    /// Finds the *homes* of a service with local data: the nodes on which its `old` spec last ran.
+    /// Finds the *homes* of a service with local data: the nodes on which it last ran. `old` is its running spec.
     ///
-    /// Returns `None` if it has no such data, if it can't move, or if the swarm doesn't show where it has run and
-    /// where the `new` spec can run.
+    /// Returns `None` if it has no such data, if it can't move, or if the swarm doesn't show where it has run or where
+    /// the `new` spec can run.
     pub(super) fn find(
         old: &ServiceSpec,
         new: &'a ServiceSpec,
@@ -122,7 +122,7 @@ impl<'a> DataHomes<'a> {
             self.state_of(&task.node)
         );
         let finding = self.report(&earlier, message, true, context);
-        // Reports suggest an ignore comment only for a finding that fails the command, so this help has to name it.
+        // A finding that doesn't depend on the change gets no note with an ignore comment, so this help has to name it.
         let comment = acceptance::comment(&finding.name_in_comment());
         finding.help(
             Help::from(format!(

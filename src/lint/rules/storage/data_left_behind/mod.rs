@@ -232,7 +232,7 @@ fn replaced_service<'a>(new: &ServiceSpec, diff: &Diff<'a>) -> Option<&'a Servic
 }
 
 /// Returns the running service that has moved here from another stack, such as `shop_db` for a new `store_db`. It must
-/// have the same `key`, and the same program or the same volumes.
+/// have the same `key`, and the same program or a volume with the same key and target.
 fn in_other_stack<'a>(
     key: &str,
     new: &ServiceSpec,
@@ -246,7 +246,7 @@ fn in_other_stack<'a>(
         let Some(old_stack) = old.name.strip_suffix(key).and_then(|it| it.strip_suffix('_')) else {
             return false;
         };
-        // A project that gets a new name usually renames its images too. Its volumes then still have the same keys and
+        // A project that gets a new name may rename its images too. Its volumes then still have the same keys and
         // targets, as `shop_data` and `store_data` do.
         let has_same_volume = data_mounts(old).any(|before| {
             let volume_key = Namespace(old_stack).key_of(&before.source);

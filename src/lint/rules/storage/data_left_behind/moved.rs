@@ -111,7 +111,7 @@ impl AddedConstraints {
         let is_added = |constraint: &Constraint| !before.iter().any(|old| is_same(old, constraint));
 
         let first = after.iter().position(is_added)?;
-        // The spec has its constraints in the order of the stack file.
+        // Assume that the index is the same in the stack file, although `after` lacks unknown and invalid constraints.
         let written = service.deploy.as_ref().and_then(|it| it.placement.constraints.get(first));
         Some(Self {
             span: written.map_or(service.name.span(), Spanned::span),

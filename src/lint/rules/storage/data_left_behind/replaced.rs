@@ -74,7 +74,8 @@ pub(super) fn check(
     // A mount that seems to be gone may just be missing from the spec, because a variable decides its type.
     losses.retain(|loss| loss.after.is_some() || !has_unknown_mount);
 
-    // A spec omits a mount whose source is unknown. For the old spec, `${` in the old value of a mount shows that.
+    // A spec can omit a mount with an unknown variable, such as `${DATA}:/data`. For the old spec, `${` in the old
+    // value of a mount is taken as a sign of that.
     let is_old_incomplete = change.fields.iter().any(|field| {
         let old = field.old.as_ref().and_then(|it| it.as_str());
         field.path.contains(".Mounts[") && old.is_some_and(|it| it.contains("${"))
@@ -273,8 +274,8 @@ fn advise_migration(loss: &mut Loss, old: &ServiceSpec, new: &ServiceSpec) {
 
     let (source, destination) = (backticked_path(&loss.storage), backticked_path(destination));
     loss.reason = format!(", unless you migrate it from {source} to {destination}");
-    // Some programs convert their data one version at a time, and `skipped` is the first version that is left out.
-    // For the others, only a dump gets the data across.
+    // `skipped` is the first required version that an upgrade leaves out. Without one, as for PostgreSQL or a
+    // downgrade, the data needs a dump.
     loss.help = match jump.skipped {
         Some(step) => format!(
             "keep {source}, and deploy version {step} first to upgrade the data{}",
