@@ -203,7 +203,7 @@ fn stacks<'a>(report: &'a CheckReport) -> Vec<Stack<'a>> {
 /// Counts the stacks and the findings for the `summary` of the JSON output.
 fn summary(report: &CheckReport) -> Summary {
     let count = |severity| report.findings().filter(|it| it.severity == severity).count();
-    // Only `--new` compares with an earlier version, and knows which problems it already had and which are repaired.
+    // Only a report of `--new` that hides the old findings counts the problems that are kept and repaired.
     let novelty = match report.scope {
         CheckScope::Change(omissions) => Some(omissions),
         CheckScope::All | CheckScope::ChangedStacks => None,

@@ -41,7 +41,7 @@ impl CaseNames {
     }
 }
 
-/// Writes the findings of `check` as a `JUnit` XML report, with a test suite for each file and secrets masked.
+/// Writes the findings of `check` as a `JUnit` XML report, grouped by file.
 pub(super) fn write(report: &CheckReport, out: &mut dyn WriteColor) -> io::Result<()> {
     let stacks = report.masked_stacks();
     let suites = suites(report, &stacks);
@@ -171,7 +171,7 @@ fn write_finding_case<W: io::Write>(
 }
 
 /// Writes the `testcase` element of a finding that an ignore comment silences. The test counts as skipped, with the
-/// reason from the comment.
+/// reason from the comment if it gives one.
 fn write_skipped_case<W: io::Write>(
     writer: &mut Writer<W>,
     file: &str,

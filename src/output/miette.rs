@@ -125,8 +125,8 @@ fn label(text: Option<String>, span: Span) -> LabeledSpan {
     LabeledSpan::new_with_span(text, span.range())
 }
 
-/// Returns the text of a file for miette to quote, with `*` in place of secrets and `?` in place of control characters.
-/// Line breaks and tabs stay, because they make up the layout.
+/// Returns the text of a file for miette to quote, with `*` in place of secrets and `?` in place of control and
+/// invisible characters. Line breaks and tabs stay, because they make up the layout.
 fn visible(stack: &StackDiagnostics, id: SourceId) -> Text {
     let source = stack.sources.get(id);
     let mut text = String::with_capacity(source.text.len());

@@ -97,7 +97,7 @@ pub(in crate::output) fn summary(gaps: &Gaps, limits: &Gaps) -> Option<String> {
     // The unread files are dealt with above.
     limits.retain(|it| place(it.kind) != Place::Unread);
     limits.sort_by_key(|it| it.kind);
-    // Name each check that the user asked for, with an option or an inventory, and that could not be done.
+    // Name whatever is not routine, such as a check that the user asked for and that could not be done.
     let failed_checks = limits.extract_if(.., |it| !it.is_routine());
     phrases.extend(failed_checks.map(|it| it.with_explanation()));
 
@@ -189,8 +189,8 @@ pub(super) fn offline_limits(gaps: &Gaps, main_limit: Option<&str>) -> Option<St
     (!parts.is_empty()).then(|| format!("Not checked: {}.", parts.join("; ")))
 }
 
-/// Returns a phrase for each thing that was not checked, except for files that could not be read. Those that an option
-/// would check come first and name it, as in `images (--images)`.
+/// Returns phrases for what was not checked, except for the inputs that could not be read. Those that only need an
+/// option as their advice come first, as in `images (--images)`.
 fn limit_phrases(gaps: &Gaps) -> Vec<String> {
     let mut topics = topics(gaps, Coverage::Usual);
     topics.sort_by_key(|it| it.kind);

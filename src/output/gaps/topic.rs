@@ -31,7 +31,7 @@ pub(super) struct GapTopic<'a> {
 }
 
 /// Groups the inputs that were not checked into topics, each of which is one entry under "Not checked". Inputs share a
-/// topic if they have the same kind and reason. The topics that are most likely to hide a failure come first.
+/// topic if they have the same kind and `own_reason`. The topics that are most likely to hide a failure come first.
 pub(super) fn topics(gaps: &Gaps, coverage: Coverage) -> Vec<GapTopic<'_>> {
     let mut groups: BTreeMap<_, Vec<&Gap>> = BTreeMap::new();
     // Skip the kinds that a finding already reports, such as a removed file.
@@ -120,7 +120,7 @@ impl GapTopic<'_> {
     }
 
     /// Says what was not checked, such as `skipped file deploy/stack.yml`, with only the first name. If that is wider
-    /// than `room` columns, `...` replaces the start of the name.
+    /// than `room` columns, `...` can replace the start of the name.
     pub(super) fn subject_cut_to(&self, room: usize) -> String {
         const ELLIPSIS: &str = "...";
 
@@ -191,7 +191,7 @@ impl GapTopic<'_> {
         // The most important input stands for all.
         let gap = self.gaps[0];
         Some(match gap.cause.as_deref()? {
-            // The names are the locations of deploy commands, which were read although their files are missing.
+            // The names are the locations of deploy commands, which were read although their files were not found.
             Gap::DEPLOYED_FILE_NOT_FOUND if self.gaps.len() == 1 => {
                 format!("a stack file that was not found (deployed by {names})")
             }
@@ -202,7 +202,7 @@ impl GapTopic<'_> {
                 Some(remedy) => format!("the placeholders in {names} ({remedy})"),
                 None => format!("the placeholders in {names}"),
             },
-            // The file exceeds one of our own limits, so only a part of it was checked.
+            // We ran into one of our own limits, so only a part of the input was checked.
             cause if gap.limit.is_some() => format!("parts of {names} ({cause})"),
             _ => return None,
         })
@@ -231,7 +231,7 @@ impl GapTopic<'_> {
     /// Whether these inputs are unchecked in any ordinary run, which has no swarm, no registry and no variables of a
     /// deploy. The short report mostly just counts them.
     ///
-    /// Otherwise, the user asked for the check, with an option or an inventory, and it could not be done.
+    /// Other gaps are worth naming, such as a check that the user asked for and that could not be done.
     pub(super) fn is_routine(&self) -> bool {
         match self.kind {
             GapKind::ExternalNetworks

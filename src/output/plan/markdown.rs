@@ -119,8 +119,8 @@ fn write_updates(planned: &SwarmPlan, out: &mut dyn Write) -> io::Result<()> {
     for update in plan.updates.iter().filter(|it| wording::updates_server(plan, it)) {
         let name = escape_markdown(plan.shown_name(update.service));
         writeln!(out, "- {name}: {}", rich(&wording::crash(plan, update, planned.entrances)))?;
-        // An obstacle that `blocks` the update already has a finding, unless it only arises after `--down` or
-        // `--drain`.
+        // Assume that the findings already cover an obstacle that `blocks` the update. With `--down` or `--drain`, it
+        // may only arise from that loss, so list it.
         for (_, text) in wording::dead_ends(plan, update)
             .into_iter()
             .filter(|(blocks, _)| plan.what_if.is_some() || !blocks)

@@ -76,7 +76,7 @@ impl Handover {
         let is_stopped = new_runs.is_some() || time_of(Happens::Stopped).is_some();
 
         Self {
-            // Only with `order: start-first` is the new task created while the old one still runs.
+            // With `stop-first`, the new task is created early too, but it waits for the old one to stop.
             overlap_starts: time_of(Happens::Made).filter(|_| update.start_first).unwrap_or(NEVER),
             old_stops: old_ends.map(|end| if is_stopped { end } else { NEVER }),
             new_runs: new_runs.unwrap_or(NEVER),

@@ -166,7 +166,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds the arrows for an address that a service connects to: one to each other service that answers to the host,
-    /// or a broken one to a box for the host if none does.
+    /// or a broken one to a box for a host that is known to be missing.
     fn call(&mut self, call: &'a ShownCall) {
         if call.is_missing() {
             let from = self.service(&call.caller);

@@ -75,7 +75,7 @@ impl SwarmPage {
         let document: Value = serde_json::from_str(&document(&planned)?)?;
         let summary = SwarmSummary::new(&planned);
         // The failures need the `connections` to name routes and callers. `summary` is built without them, because they
-        // would add a deploy order to its table, which `diff` does not show in the terminal.
+        // can add the column ORDER, which the table of `diff` lacks in the terminal.
         let scenarios = Scenarios::of(
             &summary,
             &SwarmPlan { connections, ..planned },
@@ -83,8 +83,8 @@ impl SwarmPage {
         );
         let (map, shows_all) = (None, false);
         let mut answer = answer(&summary, &scenarios, map, shows_all);
-        // `diff` simulates only one stack. With `scope`, the page warns that a failure can also affect what this stack
-        // needs from others.
+        // The plan of a diff is about one stack. With `scope`, the page warns that it can miss what this stack needs
+        // from others.
         answer["scope"] = plan.stack.into();
         Ok(json!({ "plan": document, "answer": answer }))
     }

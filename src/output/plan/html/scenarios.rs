@@ -107,8 +107,8 @@ impl<'a> Scenarios<'a> {
     /// Describes each node failure that the reader of the HTML page can choose: that of `--down` or `--drain`, or else
     /// all that the plan simulates.
     ///
-    /// `planned` is the plan of the `swarm`, but can know more about its connections. With the swarm's `section` of the
-    /// report, each failure also gets a verdict of its own. The page of `diff` has no such section.
+    /// `planned` is the plan of the `swarm`, but can know more about its connections. If it has `failure_statuses` and
+    /// the swarm's `section` of the report is given, each failure also gets a verdict of its own.
     pub(super) fn of<T>(
         swarm: &SwarmSummary<'a>,
         planned: &SwarmPlan<'a>,
@@ -233,7 +233,7 @@ impl<'s, 'a> ScenarioWriter<'s, 'a> {
     }
 
     /// Returns the indexes in `self.routes` of the routes that suffer from the node failure which `text` describes.
-    /// Either their service is disrupted, or every proxy that can forward their requests stops.
+    /// Either they depend on a disrupted service, or every proxy that can forward their requests stops.
     fn affected_routes(&self, text: &FailureText) -> Vec<usize> {
         if self.routes.is_empty() {
             return Vec::new();

@@ -61,8 +61,8 @@ pub(super) fn write_asked(
     write_rebalance_advice(plan, planned.selection, &[failure], page)
 }
 
-/// Suggests `docker service update --force` for the services whose tasks move in these `failures`, to spread them again
-/// after the node returns. It then warns about those that this command may not spread.
+/// Suggests `docker service update --force`, where it is harmless, for the services whose tasks move in these
+/// `failures`, to spread them again after the node returns. It then warns about those that it may not spread.
 fn write_rebalance_advice(
     plan: &Plan,
     swarm: &SwarmSelection,

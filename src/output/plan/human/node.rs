@@ -105,10 +105,10 @@ fn part_of(part: &str, total: &str) -> String {
     format!("{} of {total}", if is_same { number } else { part })
 }
 
-/// Warns about each node on which the CPU or memory limits of the tasks add up to more than the node has.
+/// Warns about each node in the table on which the CPU or memory limits of the tasks add up to more than the node has.
 fn write_limits(plan: &Plan, page: &mut TerminalPage) -> io::Result<()> {
     for (node, load) in plan.cluster.nodes.iter().zip(&plan.loads).take(SHOWN) {
-        // `amount` formats its first argument, in a unit that is small enough to tell it from the second.
+        // `amount` formats its first argument. For memory, it picks a unit small enough to tell that from the second.
         let over = |what: &str, share: Share, amount: fn(i64, i64) -> String| {
             let limit = share.limit;
             let total = share.total.filter(|total| *total > 0 && limit > *total)?;

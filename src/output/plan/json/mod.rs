@@ -273,8 +273,8 @@ fn order<'a>(planned: &SwarmPlan<'a>) -> Option<Order<'a>> {
     })
 }
 
-/// Builds the `summary` of `plan --format json`: the verdict, its causes, and the numbers of tasks. A cause is "bad" if
-/// it makes the deploy fail, and "doubtful" if it is only a risk.
+/// Builds the `summary` of `plan --format json`, with the verdict, its causes, and the numbers of tasks. A cause is
+/// "bad" if it makes the plan fail, and "doubtful" if it is only a risk.
 fn summary<'a>(plan: &Plan, verdict: &'a wording::PlanConclusion) -> Summary<'a> {
     let causes = verdict.causes.iter().map(|(cause, text)| Cause {
         verdict: if cause.is_fatal() { "bad" } else { "doubtful" },

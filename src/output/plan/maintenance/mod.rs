@@ -253,8 +253,8 @@ fn moved_services<'a>(plan: &'a Plan, maintenance: &Maintenance) -> Vec<Moved<'a
     moved
 }
 
-/// Returns a `docker service update --force` for each service that ends the maintenance on fewer nodes than before, to
-/// spread its tasks again. It also returns advice for those that this command may not spread.
+/// Returns a `docker service update --force`, where it is harmless, for each service whose tasks end the maintenance
+/// less evenly spread than before. It also returns advice for those that this command may not spread.
 fn spread_commands(
     plan: &Plan,
     swarm: &SwarmSelection,
@@ -389,7 +389,7 @@ fn unready_nodes(plan: &Plan, maintenance: &Maintenance) -> Vec<String> {
 /// Returns the notes on the leader and on autolock.
 fn manager_notes(plan: &Plan, swarm: &SwarmSelection, managers: ManagerFacts) -> Vec<String> {
     let mut notes = Vec::new();
-    // Rebooting the leader last causes only one election. If the leader is known, the steps are already in that order.
+    // Rebooting the leader last causes only one election. If the leader is known, the simulation orders the steps.
     if managers.leader.is_none() && plan.quorum.reachable.len() > 1 {
         notes.push(format!(
             "Reboot the leader last. Find it with `{}`, or use --live.",

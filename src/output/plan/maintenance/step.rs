@@ -181,7 +181,7 @@ fn callers_of_down_services<'a>(
             let is_new = !caller.is_scrape && blocked.insert(caller.name);
             let has_no_old_task =
                 services.iter().any(|it| it.service == caller.name && it.at_once == 0);
-            // Such a caller may be down too, which blocks its own callers.
+            // A blocked caller that has lost all its tasks may stay down too, which blocks its own callers.
             if is_new && has_no_old_task {
                 down.push(caller.name);
             }
@@ -369,7 +369,7 @@ impl<'a> Effect<'a> {
         let mut sentences = vec![effect.describe_task_counts(plan, node, moves)];
         for loss in losses {
             sentences.extend(match loss {
-                // These tasks do not start again by themselves, so name the command that starts them.
+                // These tasks are still missing once the node is back, so name the command that tries again.
                 ActionCost::TasksForGood(_) => Some(format!("{loss}; `{restart}` tries again.")),
                 // Each port that moves is a separate cost, but all get the same sentence. `dedup` drops the copies.
                 ActionCost::Address(_) => wording::dead_address(plan, moves),

@@ -215,7 +215,7 @@ fn single_points_of_failure(swarms: &Swarms<SwarmSummary>) -> Vec<String> {
     swarms.named().filter_map(|(name, it)| sentence(it, &format!(" for {name}"))).collect()
 }
 
-/// Returns the findings of the rules as printable blocks, starting with those that fail the deploy.
+/// Returns the findings that affect the verdict as printable blocks, starting with those that fail the deploy.
 fn findings(planned: &SwarmPlan) -> Vec<FindingBlock> {
     let mut findings = Vec::from_iter(planned.status_findings);
     findings.sort_by_key(|it| !it.fails_deploy);

@@ -9,8 +9,8 @@ use crate::review::text::join_abbreviated;
 
 /// Words a problem for the last line of `plan`, as in "the deploy will fail at web: port 80/tcp is already used by …".
 ///
-/// `outcome` words the part before the colon, which holds for `all` the findings. It gets the list of their services,
-/// or `None` if there are none or the list would only repeat the message. The message of the `first` finding follows.
+/// `outcome` words the start, which holds for `all` the findings. It gets the list of their services, or `None` if
+/// there are none or the list would only repeat the message. The message of the `first` finding follows.
 pub(super) fn named_problem<'a>(
     planned: &SwarmPlan<'a>,
     first: &'a ReportedFinding,

@@ -148,9 +148,9 @@ fn availability(row: &NodeRow, planned: &SwarmPlan) -> Availability {
     planned.plan.cluster.nodes[row.node as usize].availability.value
 }
 
-/// Returns the nodes of each row in the table of nodes. Each node gets its own row, with two exceptions that keep the
-/// table of a large swarm short: the nodes that need no attention, and any beyond [`MAX_ROWS`]. These share one row for
-/// each kind of failure.
+/// Groups the nodes into rows. Each node gets its own row here, with two exceptions that keep the table of a large
+/// swarm short: the nodes that need no attention, and any beyond [`MAX_ROWS`]. These share one row for each kind of
+/// failure.
 fn grouped(mut rows: Vec<NodeRow>) -> Vec<Vec<NodeRow>> {
     let is_unremarkable = |row: &NodeRow| {
         // The kinds are ordered from the worst to the mildest. From this one on, no harm to the planned stacks is

@@ -24,7 +24,7 @@ pub(super) struct NodeRisks<'a> {
 }
 
 impl<'a> NodeRisks<'a> {
-    /// Collects the simulated failures of single nodes, and the ports that close with any of them, such as the
+    /// Collects the simulated failures of single nodes, and the ports that close whichever node fails, such as the
     /// host-mode port of a global exporter. One note names those `shared_ports`, so that the rows need not repeat them.
     pub(super) fn new(planned: &SwarmPlan<'a>) -> Self {
         let plan = planned.plan;
@@ -78,7 +78,7 @@ impl<'a> NodeRisks<'a> {
         let table_has_bind_mount = shown
             .flat_map(|it| it.effect.outages.values())
             .any(|it| *it == Outage::WithoutHostPath);
-        // A service that has data, but no local volume, keeps it in a directory of the node.
+        // Assume that a service with data, but without `local_volumes`, keeps it in a directory of the node.
         let note_has_bind_mount =
             unnamed.iter().any(|it| local_volumes(services[*it].spec).next().is_none());
         if table_has_bind_mount || note_has_bind_mount {
@@ -113,7 +113,7 @@ impl<'a> NodeRisks<'a> {
         // These services have all their tasks on one node, which the plan has picked among several.
         let guesses: Vec<_> = self.guesses().filter(|(it, _)| has_choice(*it)).collect();
         // The tasks of other services can be distributed differently too. A service without a `key` is in no planned
-        // stack, and so not in the table.
+        // stack, and so not in the table of services.
         let mut services = planned.plan.services.iter().enumerate();
         let varies = services.any(|(index, it)| it.varies && it.key.is_some() && has_choice(index));
 

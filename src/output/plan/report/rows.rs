@@ -167,7 +167,7 @@ impl<'a> RowBuilder<'_, 'a> {
     fn is_simulated_too(&self, finding: &ReportedFinding) -> bool {
         let is_placement_or_rejection =
             is_of_placement(finding) || self.service.is_rejected(self.planned.plan.facts);
-        // A finding that stops neither the tasks nor the deploy is about another problem.
+        // Assume that a finding which stops neither the tasks nor the deploy is no reason for missing tasks.
         let stops_something = finding.stage.stops != FailureScope::Nothing;
         (is_placement_or_rejection && stops_something)
             || RuleTopic::of(finding.rule) == RuleTopic::ServiceDown
@@ -343,7 +343,7 @@ impl<'a> RowBuilder<'_, 'a> {
     /// Says what a deploy to a running swarm does to a service whose tasks it does not replace, such as `new` or
     /// `unchanged`. Returns `None` if the row should describe an update instead.
     fn fate_without_update(&self) -> Option<&'static str> {
-        // Without the running services, there is nothing to compare with.
+        // Treat the running services as unknown, unless their whole state was read or the deploy updates some.
         let knows_swarm = self.replaces_tasks || self.planned.plan.cluster.running.is_some();
         if !knows_swarm {
             return None;

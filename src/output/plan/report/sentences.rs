@@ -55,7 +55,7 @@ fn how_to_follow_order(planned: &SwarmPlan) -> String {
     }
     let diff = SuggestedCommand::swarm_plan(planned.selection, "diff");
     // `diff` needs an old state: the swarm if this run has read it, or else a commit, which needs no connection.
-    // Outside a repository, only `--live` is left.
+    // Outside a repository, suggest `--live`.
     let (command, legend) = if planned.selection.is_read {
         (diff.text("--show steps").with_same_stack(), "")
     } else if planned.is_in_repository {
@@ -249,8 +249,9 @@ impl SwarmSummary<'_> {
         Vec::from_iter(self.start_first_advice())
     }
 
-    /// Suggests `order: start-first` for the services that are down during an update, and whose old and new tasks can
-    /// safely run side by side. They also need a health check, or Swarm stops the old task before the new one is ready.
+    /// Suggests `order: start-first` for the services with clients that are down during an update, if nothing suggests
+    /// that their old and new tasks cannot run side by side. They also need a health check, or Swarm may stop the old
+    /// task before the new one is ready.
     fn start_first_advice(&self) -> Option<String> {
         let planned = &self.planned;
         // A service without clients can be a worker or a scheduler, which must not run twice.

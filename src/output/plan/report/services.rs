@@ -273,7 +273,7 @@ fn task_count_after(
     let fault = planned.fault();
     // A global service needs no task on a node that is gone.
     let gone = failure.moves_of(hit.service).iter().filter(|it| it.outcome == Outcome::Gone);
-    // A service that loses all its nodes still shows `0/1`, so that it is marked as missing a task.
+    // A global service that loses all its nodes still shows `0/1`, so that it is marked as missing a task.
     let wanted = service.wanted().saturating_sub(gone.count() as u64).max(1);
     // `hit.after` also counts tasks that have a node but do not run, for example because the nodes reject them.
     let left = hit.after.min(running(service, planned.plan.facts)) as u64;

@@ -94,8 +94,8 @@ fn failing_first(planned: &SwarmPlan) -> Vec<String> {
 
 /// Returns a clause for the last line of a plan that works, such as `; updates interrupt web`, or an empty string.
 ///
-/// It names the worse of two risks that do not change the status: data that a node failure would leave behind, which
-/// `check` only mentions at the info level, or else updates that lose requests, which most small swarms accept.
+/// It names the worse of two risks that do not change the status: data that a node failure would leave behind, or else
+/// updates that lose requests.
 fn accepted_risk(swarms: &Swarms<SwarmSummary>, sections: ShownSections) -> String {
     let leaving_data: Vec<_> = swarms.contents().flat_map(SwarmSummary::leaving_data).collect();
     let interrupted = swarms.contents().flat_map(|SwarmSummary { planned, services, .. }| {

@@ -32,8 +32,8 @@ pub(in crate::output::plan) struct FailureCosts<'a> {
 }
 
 impl<'a> FailureCosts<'a> {
-    /// Prepares what the descriptions of all failures share: the number of routes of the reverse proxies, and the
-    /// shortest clear name of each service.
+    /// Prepares what the descriptions of all failures share: who depends on each service, the number of routes of the
+    /// reverse proxies, and the shortest clear name of each service.
     pub(in crate::output::plan) fn new(planned: &SwarmPlan<'a>) -> Self {
         let dependents = planned.dependents();
         let routes = dependents.routes.values().flatten().map(|it| &it.text);
@@ -183,7 +183,7 @@ impl<'a> FailureCosts<'a> {
             // A plan without the `labels` of its stacks, as in a diff, does not know what they need from other stacks.
             format!("every service of {} keeps a task", self.planned.title())
         } else if lost.effect.stops_unrelated {
-            // A service stops that the selected stacks do not need, so only speak for those.
+            // A service that the selected stacks do not need stops or loses a host port, so only speak for those.
             if self.planned.labels.len() > 1 {
                 "no outage for these stacks".to_owned()
             } else {

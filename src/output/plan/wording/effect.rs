@@ -76,7 +76,7 @@ impl<'a> FailureText<'a> {
             .map(|it| it.service)
             .filter(|it| plan.services[*it].spec.mode.is_job())
             .collect();
-        // The results are ordered from the worst to the mildest.
+        // The first results in this order are the ones that get named.
         let outages = [
             (self.effect.staying_down(), "will stay down"),
             (self.with_outage(Outage::WithoutData), "will start with an empty volume"),
