@@ -109,8 +109,8 @@ impl<'a> Printer<'a> {
         row.notes.iter().try_for_each(|it| self.indented(it, EDIT, Style::Prose))
     }
 
-    /// Writes an edit such as `~ replicas: 2 → 3`. A remark such as `(from shop.env)` follows after two spaces, or on
-    /// the next line if it does not fit.
+    /// Writes an edit such as `~ deploy.replicas: 2 → 3`. A remark such as `(from shop.env)` follows after two spaces,
+    /// or on the next line if it does not fit.
     fn edit(&mut self, edit: &EditLine) -> io::Result<()> {
         let text = with_break_after_name(edit, self.width.saturating_sub(EDIT_TEXT));
         let text = self.wrap(&format!("{} {text}", edit.mark.symbol()), EDIT, EDIT_TEXT);

@@ -41,8 +41,8 @@ fn entries() -> impl Iterator<Item = &'static Entry> {
 
 /// Explains a `line` that has only the end of a known error message, because its start was cut off.
 ///
-/// Each entry's template (`says`) is tried from each of its words on. The entry that matches the most literal letters
-/// wins, and among equals the one with the shortest template.
+/// The distinctive ends of the template (`says`) are tried for each of the [`entries`]. The entry that matches the most
+/// literal letters wins, and among equals the one whose whole template has the fewest.
 fn by_template(swarm: &SwarmSelection, line: &str) -> Option<ExplanationMatch> {
     let found = entries().filter_map(|entry| {
         MessagePattern::ends(&entry.says).find_map(|(end, letters)| {

@@ -239,7 +239,7 @@ impl Entry {
     }
 
     /// Explains the error message that this entry has matched at a `range` of `text`. `words` are the captured values.
-    /// If the message shows an empty value, such as `""`, an unset variable is given as the likely cause.
+    /// If the message shows an empty value, such as `""`, an unset variable can be given as the likely cause.
     fn explain_range(
         &'static self,
         swarm: &SwarmSelection,
@@ -256,7 +256,7 @@ impl Entry {
         let mut explained = self.explain(swarm, message, words);
         // Keep an explanation that already deals with variables, or that lists several causes.
         let has_own_cause = self.covers_variables || !self.causes.is_empty();
-        // An entry has a rule if the fault is in the stack file, which is where Docker substitutes variables.
+        // Assume that an entry with a rule is about the stack file, which is where Docker substitutes variables.
         let is_about_stack_file = self.rule.is_some();
         if is_about_stack_file && !has_own_cause && has_empty_value(message, &text[end..]) {
             explained.suspect_variable();

@@ -138,7 +138,8 @@ impl MessagePattern {
 /// Checks whether `visible`, the start of an error that Docker has cut off, could be the known message `template`,
 /// which has placeholders such as `{name}`.
 ///
-/// Returns the values of the placeholders that are complete before the cut, or `None` if the text does not fit.
+/// Returns the values of the placeholders that are complete before the cut, or `None` if the text does not fit or is
+/// too short to tell.
 pub(super) fn match_start<'a>(template: &'a str, visible: &'a str) -> Option<Captures<'a>> {
     let mut captures = Vec::new();
     let (mut template, mut visible) = (template, visible);
@@ -159,8 +160,8 @@ pub(super) fn match_start<'a>(template: &'a str, visible: &'a str) -> Option<Cap
         // Without another placeholder, the template ends before the cut, so it is not the message that was cut off.
         let (_, name, after) = next?;
         visible = &visible[common..];
-        // A value ends where the next literal starts, or at a character that it cannot have. If neither occurs, the cut
-        // is inside the value.
+        // A value ends at the first character of the next literal, or at one that it cannot have. If neither occurs,
+        // the cut is inside the value.
         let Some(end) = visible.find(|it| after.starts_with(it) || !can_contain(name, it)) else {
             break;
         };
@@ -215,7 +216,7 @@ pub(super) fn whole_value<'a>(words: &Captures<'a>, name: &str) -> Option<&'a st
 }
 
 /// Fills the placeholders in the `text` of an explanation, such as `{name}`, with the `words` that were captured from
-/// the user's error message. Values inside a command are quoted for the shell, and very long ones are shortened.
+/// the user's error message. Very long values are shortened. Others are quoted for the shell inside a `docker` command.
 pub(super) fn fill(text: &str, words: &Captures) -> String {
     let mut filled = String::new();
     let mut rest = text;
@@ -228,7 +229,7 @@ pub(super) fn fill(text: &str, words: &Captures) -> String {
         let plain = unquoted(word.trim_end_matches(['.', ',', ';']));
 
         match word.char_indices().nth(MAX_VALUE_CHARS) {
-            // Docker has cut the value off, so write a word such as `NAME` for the user to fill in.
+            // The value is cut off, so write a word such as `NAME` for the user to fill in.
             _ if word.contains(CUT_OFF) => filled.push_str(&name.to_uppercase()),
             Some((end, _)) => filled.extend([&word[..end], "…"]),
             None if is_command(&filled) => filled.push_str(&shell::argument(plain)),

@@ -79,7 +79,7 @@ impl<'a> SchemaError<'a> {
     }
 
     /// Translates the error to the wording of Docker clients before 29.8, in which `schema.toml` lists the known
-    /// messages. They print a separate message for each unknown or missing key.
+    /// messages. That wording names a single key, so each unknown or missing key gets its own message.
     pub(super) fn table_wordings(&self) -> Vec<String> {
         let complaints = match &self.kind {
             Violation::UnknownKeys(keys) => {

@@ -64,8 +64,8 @@ pub(in crate::output) fn group<K: Hash + Eq, T>(
     groups.into_values().collect()
 }
 
-/// Merges the findings that have the same rule, severity and remedy into one block, so that a report explains the
-/// remedy once. For example, ten services that need the same edit get one block.
+/// Merges the findings that have the same rule, severity, remedy and `is_existing` into one block, so that a report
+/// explains the remedy once. For example, ten services that need the same edit get one block.
 ///
 /// With `shows_all`, only the copies of one finding and the sides of one conflict are merged.
 pub(crate) fn group_by_remedy(
@@ -82,8 +82,8 @@ pub(crate) fn group_by_remedy(
         let unique_part = (shows_all || block.rule.is_none())
             .then(|| (block.message.clone(), block.locations.clone()));
         let can_share = unique_part.is_none();
-        // Services that are left running get a single command to remove them all. They can only share it if they are of
-        // one stack, and have the same notes about their data.
+        // The services in one block that are left running get a single command to remove them all. So their key also
+        // has their stacks, and the notes about their data.
         let removal = orphans::name(block.rule, &block.names)
             .map(|_| (block.stacks.clone(), block.notes.clone()));
         let remedy = Remedy::new(block.rule, block.severity, &block.help);
@@ -209,13 +209,14 @@ impl FindingBlock {
     /// Returns the label of an `other` finding that this block lists under `also:`, such as `api` in
     /// `stack.yml:12 (api)`.
     ///
-    /// A name is enough if both findings say the same. Otherwise, `labels` chooses between the whole message and a word
-    /// from it.
+    /// A name is usually enough if both findings say the same. Otherwise, `labels` chooses between the whole message
+    /// and a short label, such as a port.
     fn subject_of(&self, other: &Self, labels: OtherLabels) -> Option<String> {
         // The message without the names of its service and its value.
         let statement = |block: &Self| block.names.removed_from(&block.message);
         let is_same_conflict = other.conflict.is_some() && other.conflict == self.conflict;
-        // The value, key or service in which the other finding differs from this one.
+        // The value or key in which the other finding differs from this one, or else its service, which can be the
+        // same.
         let name = other.names.difference_from(&self.names, &other.message);
 
         // Two different findings about one service can be on the same line. The line and the name would then only seem
@@ -224,7 +225,7 @@ impl FindingBlock {
         let is_name_ambiguous = line(self) == line(other)
             && name == self.names.subject
             && self.message != other.message;
-        // The rule declares that its findings only need a name to tell them apart.
+        // With these groupings, assume that a name is enough to tell the findings apart.
         let is_alike = matches!(grouping(self.rule), Grouping::OneRemedy | Grouping::Alike);
         let says_same = is_alike
             || is_same_conflict

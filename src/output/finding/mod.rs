@@ -238,8 +238,8 @@ impl FindingBlock {
         remarks
     }
 
-    /// Returns the `also:` remark, which lists the other findings with the same remedy, one on each line, and counts
-    /// those that are left out. Returns `None` if there are no others.
+    /// Returns the `also:` remark, which lists the other findings with the same remedy, and counts those that are left
+    /// out. Returns `None` if there are no others.
     fn also(&self) -> Option<RemarkLine> {
         let omitted = self.omitted_others;
         let count = if self.others.is_empty() {
@@ -254,7 +254,7 @@ impl FindingBlock {
             label: ALSO,
             text: lines.next()?,
             steps: Vec::new(),
-            // These are not commands, but this is the field whose entries each get a line.
+            // These are not commands, but this is the field whose entries each get a line in a terminal.
             commands: lines.collect(),
         })
     }

@@ -90,7 +90,7 @@ fn write_line(text: &str, width: usize, out: &mut dyn WriteColor) -> io::Result<
 }
 
 /// Writes the "Not checked" table. Each row has a subject, such as `external network proxy`, and says how to get it
-/// checked. A subject that is too long for the first column gets a line of its own.
+/// checked, or why it was not. A subject that is too long for the first column gets a line of its own.
 fn write_table(topics: &[GapTopic], width: usize, out: &mut dyn WriteColor) -> io::Result<()> {
     // Leave at least two fifths of the width for the explanations.
     let room = (width * 3 / 5).saturating_sub(2 * MARGIN);
@@ -117,8 +117,8 @@ pub(super) fn markdown(gaps: &Gaps, main_limit: Option<&str>) -> String {
     paragraphs.collect::<Vec<_>>().concat()
 }
 
-/// Lists all that was not checked in Markdown, after an empty line. Each item says how to get it checked, or why that
-/// failed.
+/// Lists the usual topics that were not checked in Markdown, after an empty line. Each item says how to get it checked,
+/// or why it was not.
 pub(super) fn markdown_list(gaps: &Gaps) -> String {
     let describe = |topic: &GapTopic| {
         format!(

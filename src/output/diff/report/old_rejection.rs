@@ -24,8 +24,8 @@ use crate::review::text::join_at_most;
 pub(crate) struct EffectsIfAccepted(BTreeMap<String, RowEffect>);
 
 impl EffectsIfAccepted {
-    /// Works out what the deploy of a rejected stack would do to each service if Docker accepted it. `reviewed`
-    /// compares the parts of the old and the new files that are valid.
+    /// Works out what the deploy of a rejected stack would do to its services if Docker accepted it. If Docker cannot
+    /// load the files, `reviewed` compares their valid parts.
     pub(crate) fn of(reviewed: &ReviewedComparison) -> Self {
         let services = reviewed.diff.changes().filter(|it| it.object == Object::Service);
         let effects = services.filter_map(|change| {
@@ -64,14 +64,13 @@ impl ComparedStack {
     }
 
     /// Rewords the rows of a stack that Docker rejects both before and after the change, so that they say what the
-    /// edits would do otherwise, such as "would restart". `effects` has that for each service whose valid keys were
-    /// edited.
+    /// edits would do otherwise, such as "would restart". `effects` has that for the services whose specs show it.
     pub(super) fn look_past_rejection(&mut self, effects: &EffectsIfAccepted) {
         let not_restarted: Vec<_> =
             self.problems.iter().filter_map(ShownProblem::missed_restart).collect();
 
         for row in &mut self.rows {
-            // These rows only say "has changed" or "is no longer in the stack file" so far.
+            // Rows of these kinds are mainly about how the files differ, as in "has changed".
             let is_edited_service = row.kind == ObjectKind::Service
                 && matches!(row.effect.kind, EffectKind::Changed | EffectKind::Dropped);
             match effects.0.get(&row.names[0]) {
@@ -107,11 +106,11 @@ impl ShownProblem {
     }
 }
 
-/// Suggests `swarm-plan add` for each stack that Docker rejects both before and after the change. Its real deploy may
-/// add an override file or rewrite the files, and that command lets the user declare it.
+/// Suggests `swarm-plan add` for a stack that Docker rejects both before and after the change. Its real deploy may add
+/// an override file or rewrite the files, and that command lets the user declare it.
 ///
-/// The help goes into the first of the `blocks` whose error such a step could cure. It names the files of its stack, so
-/// it is added after grouping. Otherwise, no two stacks could share a block.
+/// The help goes into the first of the `blocks` whose error such a step could cure, if there is one. It names the files
+/// of its stack, so it is added after grouping, where different helps can keep blocks apart.
 pub(super) fn suggest_listing(blocks: &mut [FindingBlock], stacks: &[ComparedStack]) {
     /// The most stacks of one block that get a command.
     const MAX_COMMANDS: usize = 3;
@@ -120,7 +119,7 @@ pub(super) fn suggest_listing(blocks: &mut [FindingBlock], stacks: &[ComparedSta
     for stack in stacks.iter().filter(|it| it.is_still_rejected()) {
         // Whether the block shows an error of this stack that another file or a rewriting step could cure.
         let might_be_completed = |block: &FindingBlock| {
-            // A block has the locations of its first stack only. For the others, only the rule can be compared.
+            // The `locations` of a block are those of its first stack. For the others, only the rule is compared.
             let is_first = block.stacks.first() == Some(&stack.label);
             let mut problems = stack.problems.iter().filter(|it| it.might_be_completed());
             block.stacks.contains(&stack.label)

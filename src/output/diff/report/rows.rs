@@ -175,8 +175,8 @@ pub(super) fn of_comparison(
 
 /// Returns a row for each service, network or other object that is added, removed or edited in the stack files.
 ///
-/// This compares the files as they are written, for when Docker rejects one version and there are no specs to compare.
-/// The rows therefore don't say what the deploy does.
+/// This compares the files as they are written, for when the specs are missing or unreliable. The rows therefore don't
+/// say what the deploy does. There are none unless both sides are files without a syntax error.
 pub(super) fn as_written(writer: EditWriter) -> Vec<Row> {
     let Some(new) = &writer.versions.new else { return Vec::new() };
     let Some(old) = &writer.versions.old else { return Vec::new() };
@@ -207,7 +207,7 @@ pub(super) fn as_written(writer: EditWriter) -> Vec<Row> {
 /// Says in the `rows` what the deploy does if Docker rejected the old files and accepts the new ones. The old files
 /// cannot have been deployed, so it is not known whether an edited service already runs.
 fn with_effects_of_repair(mut rows: Vec<Row>) -> Vec<Row> {
-    // A new or removed network, secret or config needs no row, because the edits of the services name it.
+    // Beside the rows of services, assume that a new or removed network, volume or the like goes without saying.
     if rows.iter().any(|it| it.kind == ObjectKind::Service) {
         rows.retain(|it| it.kind == ObjectKind::Service || it.effect.kind == EffectKind::Changed);
     }
@@ -519,8 +519,8 @@ impl RowBuilder<'_> {
         }
     }
 
-    /// Adds an edit to the `rows` whose effect depends on how the deploy processes the file before Docker reads it, as
-    /// with a line of a template. A service without a row gets one that says that it might restart.
+    /// Adds an edit that we cannot evaluate to the `rows`, such as a line of a template. A service without a row gets
+    /// one that says that it might restart.
     fn add_unevaluated_edit(&self, rows: &mut Vec<Row>, edit: &WrittenEdit) {
         let text = "might restart, depending on how the deploy processes the file";
         let effect = RowEffect::new(EffectKind::MightRestart, text);
@@ -548,11 +548,11 @@ impl RowBuilder<'_> {
         add_text_edit(rows, edit, effect, self.writer.mask);
     }
 
-    /// Adds a line such as `+ route: shop.example.org` to the row of each service whose edit adds, moves or removes a
-    /// Traefik route.
+    /// Adds lines about changed Traefik routes, such as `+ route: shop.example.org`, to the rows of the services that
+    /// cause those changes.
     fn add_routes(&self, rows: &mut [Row], routes: &[RouteChange]) {
         for route in routes {
-            // `cause` is the service whose edit changes the route.
+            // `cause` is the service whose edit changes the route, or else its proxy or its owner.
             let Some(cause) = route.cause.as_ref().map(ServiceId::full_name) else { continue };
             let key = self.namespace().strip(&cause);
             let Some(row) = rows.iter_mut().find(|it| it.is_of_service(key)) else { continue };
@@ -566,7 +566,7 @@ impl RowBuilder<'_> {
                 RouteEvent::Appears if !is_in_edit => {
                     row.edits.push(EditLine::new(Mark::Added, "route", &route.address));
                 }
-                // A finding reports a lost route, unless the deploy only undoes the one that added it.
+                // A lost route is left to the findings, unless the deploy only undoes the one that added it.
                 RouteEvent::Goes if self.reviewed.review.reverts_route(route) => {
                     row.edits.push(EditLine::new(Mark::Removed, "route", &route.address));
                 }

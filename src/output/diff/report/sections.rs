@@ -175,8 +175,8 @@ fn heading(stacks: &[&ComparedStack], all: &[&ComparedStack], shows_all: bool) -
 /// Lists the files of a stack for the heading of a section, with enough detail to tell it from `all` other stacks of
 /// the report. `alike` are the stacks that share the section.
 ///
-/// If another deploy has the same name and files, this adds the environment, as in `production: stack.yml`, or else
-/// where the deploy command is.
+/// If another deploy has the same name and files, this adds the stack's qualifier, as in `production: stack.yml`, or if
+/// necessary where the deploy command is.
 fn files_of(stack: &ComparedStack, alike: &[&ComparedStack], all: &[&ComparedStack]) -> String {
     let shortened = join_abbreviated(&stack.about.files);
     // A long list is cut off at its end, but the file that tells two deploys apart is usually the last one.
@@ -268,7 +268,7 @@ impl<'a> RowFolder<'a> {
             [] => None,
             // Masked values can differ although they look the same.
             [only] if only.value.is_none() || only.has_hidden_part => None,
-            // A short edit such as `~ replicas: 2 → 3` is quicker to read than to look up.
+            // A short edit such as `~ image: app:1 → 2` is quicker to read than to look up.
             [only] if only.text().chars().count() < reference.chars().count() => None,
             _ => Some(reference),
         }

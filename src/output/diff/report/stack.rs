@@ -412,8 +412,8 @@ impl ComparedStack {
         document.set_verdict(verdict, text, *passes);
     }
 
-    /// Removes the row of each new external network, secret or config that the report already names in its closing
-    /// sentence, "The deploy now needs the secret …".
+    /// Removes the row of each new external network, secret or config that is among the stack's `needs`. The report has
+    /// a closing sentence for those, "The deploy now needs the secret …".
     fn remove_rows_of_needs(
         &mut self,
         reviewed: &ReviewedComparison,
@@ -550,8 +550,8 @@ fn new_needs(
         match external_objects.get(&(kind, gap.name.clone())) {
             // A stack whose files are unchanged needs nothing new.
             _ if review.is_untouched() => {}
-            // A new key for an object that was already in use needs nothing. Conversely, a rotated secret keeps its
-            // key, and gets a name that no service has used.
+            // A new key for an object that was already in use needs nothing. Conversely, a rotated secret can keep its
+            // key, and get a name that no service has used.
             Some(object) if (is_new_key && !object.was_used) || object.is_newly_used => {
                 needs.add(kind, [shown_name(&object.name, reviewed, mask)]);
             }
@@ -569,7 +569,7 @@ fn shown_name(name: &str, reviewed: &ReviewedComparison, mask: &Mask) -> String 
 }
 
 /// Returns a note on what a deploy can still restart although it changes nothing: jobs, and services whose tag points
-/// to a new image. Returns `None` if the deploy has changes or fails.
+/// to a new image. Returns `None` if the deploy has changes or fails, or if it has no job and pins every image.
 fn restarts_without_change(reviewed: &ReviewedComparison) -> Option<&'static str> {
     let diff = reviewed.diff;
     if !diff.is_empty() || !diff.succeeds() {
@@ -583,7 +583,7 @@ fn restarts_without_change(reviewed: &ReviewedComparison) -> Option<&'static str
 
     let mut running = diff.specs.services.values().filter_map(|it| diff.running.service(&it.name));
     let lacks_digest = running.any(|old| {
-        // A service without an ID comes from earlier stack files, which don't show whether it runs with a digest.
+        // A service from earlier stack files has no ID, and those files don't show whether it runs with a digest.
         !old.id.is_empty() && !old.spec.task_template.container_spec.image.contains('@')
     });
     // An image that the file pins to a digest cannot change in the registry.

@@ -5,9 +5,9 @@ use crate::output::diff::report::stack::ComparedStack;
 use crate::output::diff::report::{ComparedChange, ShownProblem, unedited};
 
 impl ComparedChange {
-    /// Gives the same rows to all commands that deploy one stack, so that the report shows each service once, with its
-    /// worst effect. For example, a pipeline that tags the image with the commit restarts a service, and a script with
-    /// an unknown tag only might.
+    /// Gives the same rows to commands that deploy one stack with similar results, so that the report shows each
+    /// service once, with its worst effect. For example, a pipeline that tags the image with the commit restarts a
+    /// service, and a script with an unknown tag only might.
     pub(crate) fn join_commands_of_one_stack(&mut self) {
         // Group the indexes of the deploys that only their commands tell apart, unlike staging and production.
         let mut groups: Vec<Vec<usize>> = Vec::new();
@@ -52,7 +52,7 @@ fn can_join(one: &ComparedStack, other: &ComparedStack) -> bool {
         // The rows of a rejected or hypothetical deploy don't say what will happen, so they can't mix with others.
         && (one.is_rejected(), one.is_hypothetical())
             == (other.is_rejected(), other.is_hypothetical())
-        // A deploy that the change adds or removes keeps its own rows.
+        // A deploy that is reported as new or gone keeps its own rows.
         && [one, other].iter().all(|it| it.is_deployed_on_both_sides())
         && one.rows.iter().all(agrees)
 }

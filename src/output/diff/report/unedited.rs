@@ -64,7 +64,7 @@ pub(super) fn add_fresh_restarts(
 /// Selects the `variables` for a caveat such as "If TAG has changed, web will restart", and masks their texts.
 ///
 /// Their values come from outside Git, as in `image: app:${TAG}`, so comparing the files cannot show that restart. A
-/// variable is left out if the `rows` already say that its service restarts.
+/// variable is left out if, for example, the `rows` already say that its service restarts.
 pub(super) fn possible_releases(
     rows: &[Row],
     variables: &BTreeSet<ReleaseVariable>,
@@ -81,8 +81,8 @@ pub(super) fn possible_releases(
         .collect()
 }
 
-/// Returns the closing paragraph about services that can restart although the `stacks` show no edit for them, such as
-/// "If TAG has changed, web will restart."
+/// Returns the closing paragraph about services that can restart although the rows of the `stacks` don't say so, such
+/// as "If TAG has changed, web will restart."
 ///
 /// It has up to three sentences: about variables that are `fresh` in every deploy, such as the commit, about variables
 /// that may have changed, and about images whose source was edited. The last is left out if the verdict has it.

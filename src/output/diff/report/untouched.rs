@@ -28,7 +28,7 @@ impl ShownProblem {
 
         let rows = stacks.iter().filter(|it| it.label == label).flat_map(|it| &it.rows);
         let mut rows = rows.filter(|row| finding.services.iter().any(|it| row.is_of_service(it)));
-        // Docker accepts the stack, but the new tasks can fail. If the service has a row, that row needs the whole
+        // This error is no rejection, but can affect the new tasks. If the service has a row, that row needs the whole
         // finding.
         if self.weight.effect() != ProblemEffect::Rejects {
             // An essential note can have the real cause, such as a node that is down.
@@ -42,8 +42,8 @@ impl ShownProblem {
     }
 }
 
-/// Returns a sentence such as "Existing error: … (stack.yml:4)." for each stack with old `errors` that the edits have
-/// nothing to do with. Each error comes with the label of its stack.
+/// Returns sentences such as "Existing error: … (stack.yml:4)." for the first few stacks with old `errors` that the
+/// edits have nothing to do with, and counts the rest. Each error comes with the label of its stack.
 pub(super) fn sentences(
     errors: &[(&str, &ShownProblem)],
     change: &ComparedChange,

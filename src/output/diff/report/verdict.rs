@@ -48,7 +48,7 @@ pub(super) struct Ending {
 }
 
 /// Words the last line of the report of `diff`, such as "1 warning; 3 services will restart". It has the most important
-/// clauses that fit, and always says if an option such as `--exit-code` makes the command fail.
+/// clauses that fit, and says if the command fails only because of `--exit-code` or `--check`.
 pub(super) fn ending(verdict: &Verdict, counts: &Counts) -> Ending {
     let objection = match verdict.reason() {
         Some(FailureReason::Objection(Objection::Changes)) => Some("this fails with --exit-code"),
@@ -62,8 +62,8 @@ pub(super) fn ending(verdict: &Verdict, counts: &Counts) -> Ending {
     clauses.truncate(room);
     let repair = announce_repair(&mut clauses, room, verdict, counts);
 
-    // The line must say what the change does, even if that is "no changes". A clause about the failure of an unchanged
-    // stack does not answer that.
+    // If there is room, say what the change does, even if that is "no changes", unless a clause is about it already.
+    // One about the failure of an unchanged stack is not.
     let is_about_others = deploy_failure(verdict)
         .is_some_and(|it| matches!(it.blame, Blame::UnchangedStack | Blame::UnchangedGuess));
     let lacks_answer = clauses.len() == usize::from(is_about_others) && clauses.len() < room;
@@ -107,7 +107,7 @@ fn announce_repair(
         return Some(format!("{news}{}.", reason.unwrap_or_default()));
     }
 
-    // The line names at most `NAMED` stacks, and those that fail take precedence.
+    // The line has room for about `NAMED` stacks, and those that fail take precedence.
     let failing = deploy_failure(verdict).map_or(0, |it| it.stacks.len());
     let news = if failing > 0 && failing + fixed.len() > NAMED {
         format!("Docker no longer rejects {}", format_count(fixed.len(), "other stack"))
@@ -129,8 +129,8 @@ fn stop_of_steps(counts: &Counts) -> Option<String> {
     (!databases.is_empty()).then(|| format!("the steps stop for the restore of {names}"))
 }
 
-/// Returns all candidates for the clauses of the report's last line, the most important first: failures and findings,
-/// what the deploy does to the services, and what is not known.
+/// Returns the main candidates for the clauses of the report's last line, the most important first: failures and
+/// findings, the state of the swarm, what the deploy does to the services, and what is not known.
 fn clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     let (undeployed, deployed): (Vec<&ComparedStack>, Vec<_>) =
         counts.stacks.iter().partition(|it| it.is_hypothetical());
@@ -162,7 +162,7 @@ fn clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
                 _ => clauses.push(orphans),
             }
         }
-        // Only a network, a secret or a config changes, so say that no service will restart.
+        // Only something other than a service changes, such as a network, so say that no service will restart.
         None if deployed.iter().any(|it| counts::changes_other_object(it)) => {
             clauses.push(counts::without_effect(&deployed));
         }
@@ -175,7 +175,7 @@ fn clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
     }
 
     // A count of findings alone would not say what happens to the services. "No service has changed" is only known if
-    // Docker accepts both versions of every stack.
+    // Docker accepts both versions of every deployed stack.
     let is_bare_count = clauses.len() == 1
         && failure.is_none()
         && counts.orphans == 0
@@ -199,8 +199,8 @@ fn deploy_failure(verdict: &Verdict) -> Option<&DeployFailure> {
     }
 }
 
-/// Returns the first clauses of the report's last line, as far as they apply: why the deploy or the command fails, and
-/// how many other findings there are.
+/// Returns the first clauses of the report's last line, as far as they apply: why the deploy or the command fails, how
+/// many other findings there are, and the risks to data.
 ///
 /// A deploy and the command can fail independently: a warning fails only the command under `--fail-on warning`, and the
 /// policy can tolerate a deploy that already failed before the change. A finding is new if its blame is `Change`.
@@ -242,7 +242,7 @@ fn problem_clauses(verdict: &Verdict, counts: &Counts) -> Vec<String> {
             .is_some_and(|failure| failure.blame == it.blame() && it.effect().is_failure())
     };
     let mut findings = new_findings(&new, verdict, !existing.iter().all(is_in_reason));
-    // Count the existing findings only if nothing else explains why the verdict is not clean.
+    // Without a failure or a new finding, count the existing findings to explain why the verdict is not clean.
     if reason.is_none() && findings.is_none() && !existing.is_empty() {
         let are_warnings = existing.iter().all(|it| it.severity() == Severity::Warning);
         findings = Some(format_count(

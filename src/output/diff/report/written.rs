@@ -59,7 +59,7 @@ pub(super) fn lines(edit: &SettingEdit, mask: &Mask) -> Vec<EditLine> {
 /// form. A list or a mapping gets the kind of its most sensitive item.
 fn sensitivity(setting: &Setting, shown: &Value) -> ValueKind {
     let kind = match (&setting.value, shown) {
-        // Masking only changes a text that has a secret.
+        // Assume that a text which masking has changed has a secret.
         (SettingValue::Text(text), Value::String(shown)) if text != shown => {
             Some(ValueKind::Secret)
         }
