@@ -121,7 +121,7 @@ fn start_comparing(events: Sender<ServerEvent>) -> Sender<CompareRequest> {
     let (send, receive) = mpsc::channel::<CompareRequest>();
     let run = move || {
         for CompareRequest { snapshot, projects, environment } in receive {
-            // The snapshot is gone if a later check has replaced it.
+            // The snapshot can be gone by now, as when a later check has replaced it.
             let Some(snapshot) = snapshot.upgrade() else { continue };
             // `past` stores its result in the snapshot. The panic hook has already printed any error.
             let _ = catch_unwind(AssertUnwindSafe(|| {

@@ -97,7 +97,8 @@ impl Server {
     fn advance_workspace_request(&mut self) -> io::Result<()> {
         let mut request = self.workspace_requests.remove(0);
         let has_begun = request.jobs.is_some();
-        // `round` increases with each change. If there was one since the stacks were collected, start over.
+        // Start over if a change has increased `round` since the stacks were collected, or if `reported_round` was
+        // cleared to report again.
         if has_begun && self.reported_round != Some(self.round) {
             self.collect_jobs(&mut request);
         }

@@ -83,7 +83,7 @@ impl ChangeGaps {
         let most = if shows_all { usize::MAX } else { MAX_DOUBTS };
         let list =
             |paths: &[&str]| if shows_all { join_with_and(paths) } else { join_abbreviated(paths) };
-        // Findings name the `unchecked` files. The `skipped` ones were edited, but are not taken for stacks.
+        // Findings name the `unchecked` files. The `skipped` ones are not taken for stacks.
         let unchecked = by_reason(&self.files);
         let skipped = by_reason(&self.skipped);
 

@@ -359,7 +359,7 @@ fn write_logs(watched: &WatchDetails, page: &mut TerminalPage) -> io::Result<()>
             None => page.line(0, &format!("The log of {task} ends with:"))?,
         }
 
-        // The prefix keeps a CI system from taking a line of the log for a command, such as `::error::` on GitHub.
+        // The prefix keeps GitHub Actions from taking a line of the log that starts with `::` for a command.
         lines.iter().try_for_each(|it| page.command(2, format!("| {it}").trim_end()))?;
     }
     Ok(())

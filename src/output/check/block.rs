@@ -29,10 +29,10 @@ impl ListedFinding<'_> {
         let mut block = self.mention_at(finding.span);
         block.help = vec![finding.typed_help().clone()];
 
-        // A *doubted rejection* is a problem for which Docker rejects the file as it is written, but that is no error,
-        // because the deploy might pass Docker something else.
+        // A *doubted rejection* is a problem for which Docker would reject the deploy, but that is no error, because it
+        // rests on an assumption, such as that the previous version is deployed.
         let is_doubted_rejection = self.is_doubted_rejection();
-        // For a changed config, `REJECTED_IN_CI` replaces the notes on the rejection, its condition, and CI.
+        // For a changed config or secret, `REJECTED_IN_CI` replaces the notes on the rejection, its condition, and CI.
         let combines_notes = is_doubted_rejection && is_changed_config_that_fails_ci(finding);
         if is_doubted_rejection && !combines_notes {
             block.notes.push(DOUBTED_REJECTION.to_owned());
@@ -49,7 +49,7 @@ impl ListedFinding<'_> {
                             .push(IgnoreHint { location, name: finding.name_in_comment() });
                     }
                 }
-                // These say what Docker will do, which would overstate a doubted rejection.
+                // These can say what Docker will do, which would overstate a doubted rejection.
                 NoteRole::Background | NoteRole::Detail if is_doubted_rejection => {}
                 // Only `-v` shows Docker's own error, and facts that nobody acts on.
                 NoteRole::DockerError | NoteRole::Detail if !report.options.shows_all => {}

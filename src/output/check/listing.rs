@@ -69,8 +69,8 @@ impl<'a> Listing<'a> {
         Self::of_severities(report, |it| it >= report.options.least)
     }
 
-    /// Builds the blocks of a report from the findings whose severity `is_wanted`. Findings with the same remedy share
-    /// a block.
+    /// Builds the blocks of a report from the findings whose severity `is_wanted`. Findings with the same remedy can
+    /// share a block, and a long report only counts some.
     pub(super) fn of_severities(
         report: &'a CheckReport,
         is_wanted: impl Fn(Severity) -> bool,
@@ -119,7 +119,7 @@ impl<'a> Listing<'a> {
         })
     }
 
-    /// Writes each finding for a terminal, with an excerpt of its file, followed by an empty line.
+    /// Writes each block for a terminal, with an excerpt of its file, followed by an empty line.
     pub(super) fn write(
         &self,
         report: &CheckReport,
@@ -273,8 +273,8 @@ fn block_of_passwords<'a>(
     shared_block(findings.map(ListedPassword::of).collect::<Option<_>>()?, report)
 }
 
-/// Builds one block for findings with the same remedy. It shows the `first` in full, and lists the places of the `rest`
-/// and of any repetitions under `also:`.
+/// Builds one block for findings with the same remedy. It shows the `first` in full, and lists or counts the places of
+/// the `rest` and of any repetitions under `also:`.
 fn block_of_group<'a>(
     first: ListedFinding<'a>,
     rest: &[ListedFinding<'a>],
@@ -309,7 +309,7 @@ fn block_of_group<'a>(
             with_keys(it.mention_at(span), it, span)
         }
     });
-    // `--show problems` lists every place, with its message if that differs.
+    // `--show problems` lists every place, with its message if a name is not enough.
     let lists_all = report.options.shows_each_remedy;
     let labels = if lists_all { OtherLabels::Messages } else { OtherLabels::Names };
     block.name_others(mentions, lists_all, labels);

@@ -58,8 +58,8 @@ impl<'a> ListedPassword<'a> {
 }
 
 /// Combines `all` findings about plain-text passwords of one kind into one block of the report. It quotes one of them,
-/// and lists the places of the others under `also:`. Returns the block and the quoted finding, or `None` if `all` is
-/// empty.
+/// and lists or counts the places of the others under `also:`. Returns the block and the quoted finding, or `None` if
+/// `all` is empty.
 pub(super) fn shared_block<'a>(
     mut all: Vec<ListedPassword<'a>>,
     report: &CheckReport,
@@ -72,7 +72,7 @@ pub(super) fn shared_block<'a>(
     let quoted = all[0];
 
     let mut block = quoted.finding.block(report);
-    // The ordinary notes only say who can read a password, so leave them out.
+    // Leave out the background notes, such as who can read the password.
     block.notes.clear();
     block.keep_one_note_and_help();
     let others = other_places(&all);

@@ -11,11 +11,10 @@ use swarm_plan_lint::rules::{self, is_doubt};
 use crate::output::check::{CheckReport, CheckScope, ListedFinding};
 use crate::output::finding::FindingBlock;
 
-/// Picks the one suggestion that a check without errors and warnings shows: the most serious info-level finding, with
-/// its location, its caveats and its first help.
+/// Picks the one suggestion that a check without errors and warnings shows: the most serious finding that
+/// `is_worth_showing`, with its location, its caveats and its first help.
 ///
-/// Returns `None` if the report has other findings to show, or is that of a hook, which would repeat it at every
-/// commit.
+/// Only the default report has one. That of a hook, for example, would repeat it at every commit.
 pub(super) fn most_useful(report: &CheckReport) -> Option<FindingBlock> {
     let options = report.options;
     // `least` is the lowest severity that is printed. `again` is `None` in a report that suggests no commands.
@@ -53,7 +52,8 @@ fn is_worth_showing(finding: &ListedFinding) -> bool {
             Assumption::MoreNodes(_) | Assumption::Reachable | Assumption::NotInOtherFiles(_)
         )
     });
-    // A stack for development or a sample is not in production, and a name that no service calls breaks nothing yet.
+    // Assume that a stack for development or a sample is not in production, and that a name which no known service
+    // calls breaks nothing yet.
     let is_for_trial = finding.stack.deploy.is_some_and(|it| it.is_for_trial);
     let is_hypothetical = assumes_other_setup
         || is_for_trial

@@ -142,15 +142,15 @@ fn free_ports(
     (!commands.is_empty()).then(|| commands.join(" && "))
 }
 
-/// Returns the services that have to release a published port before Swarm accepts a `change`. Returns `None` if the
-/// diff lacks the other service of a swap.
+/// Returns the services that release a published port in this deploy, and must do so before Swarm accepts a `change`.
+/// Returns `None` if the diff lacks the other service of a swap.
 fn port_holders<'a>(diff: &'a Diff, change: &'a Change) -> Option<BTreeSet<&'a String>> {
     let mut holders = BTreeSet::new();
     for remark in &change.remarks {
         match remark {
             // The service `by` releases the port in this deploy, but Docker may update it too late.
             Remark::PortFreed { by, .. } => _ = holders.insert(by),
-            // Each service needs a port that the other still has, so the ports that `by` waits for must be freed too.
+            // The services wait for each other's ports in a cycle, so also free those in it that `by` waits for.
             Remark::PortSwapped { by, .. } => {
                 holders.insert(by);
 

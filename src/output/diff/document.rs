@@ -422,7 +422,7 @@ impl<'a> StepBuilder<'_, 'a> {
         let message = change.message().as_ref().map(|it| self.mask.redact(it));
         let advice = advice::advice(self.comparison, &self.object_names, change, self.mask);
 
-        // JSON has all remarks and the advice as `notes`. The reports for people use the shorter `told` instead.
+        // The `notes` in JSON include the advice. The reports for people use the shorter `told` instead.
         let mut notes = self.notes(change, change.remarks.iter());
         notes.extend(advice.iter().map(ToString::to_string));
 

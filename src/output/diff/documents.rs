@@ -221,14 +221,14 @@ impl ComparedChange {
 impl<'a> Entry<'a> {
     /// Builds the entry of one stack in the JSON document for several stacks.
     fn of(stack: &'a ComparedStack) -> Self {
-        // These services keep running although their stack was removed from the repository.
+        // These services are assumed to keep running although their stack was removed from the repository.
         let left = stack.left.iter().map(|name| OrphanedService {
             object: "service",
             name,
             outcome: "left",
         });
-        // If Docker refuses the files, there is no diff, and the findings say why. Otherwise, embed the stack's own
-        // document, which is already serialized and has its findings.
+        // If Docker cannot load the files, there is no diff, and the findings say why. Otherwise, embed the stack's own
+        // document, which is already serialized and has its findings. A removed stack has none.
         let (diff, findings) = if stack.state == StackState::Refused {
             (Value::Null, StatusFindingJson::all(stack.problems.iter().flat_map(|it| &it.finding)))
         } else {

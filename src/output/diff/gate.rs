@@ -115,8 +115,8 @@ impl GateReport {
         let stacks = stacks.iter().zip(&other_findings).map(|(stack, diagnostics)| {
             ReportedStack::of_findings(StackDiagnostics { diagnostics, ..*stack })
         });
-        // Put them in a report of their own, to reuse the printers of `check`. With `again: None`, it lists them all,
-        // instead of suggesting a command that shows the rest.
+        // Put them in a report of their own, to reuse the printers of `check`. With `again: None`, it omits no block in
+        // favor of a command that shows the rest.
         let other_findings_report = CheckReport::new(
             stacks.collect(),
             verdict.clone(),
@@ -131,7 +131,7 @@ impl GateReport {
         let mut change = self.change.take().unwrap_or_default();
         change.notes.extend(self.notes(has_base));
         // Only some of the other findings count in the verdict, such as those that reach `fail_on`. They are in
-        // `self.others`. The report of `diff` counts them in its last line, but does not list them.
+        // `self.others`. The report of `diff` needs them to word its last line, but does not list them.
         change.listed_elsewhere = self.others;
 
         let mut report = DiffReport::new(&change, verdict, options);

@@ -39,7 +39,7 @@ pub(crate) struct PlanData(String);
 
 impl PlanData {
     /// Builds the JSON from which the page's script draws the nodes and the timeline of one stack's deploy. Returns
-    /// `None` if the nodes are not known, so that there is no plan.
+    /// `None` if there is no plan, as when the nodes are not known.
     pub(super) fn of(
         reviewed: &ReviewedComparison,
         stack: &ComparedStack,
@@ -138,7 +138,7 @@ impl DiffReport<'_> {
     /// same rows. Below it come the *listings* of those stacks, such as advice and the objects that stay in the swarm.
     fn write_stacks(&self, page: &mut String) -> fmt::Result {
         let mut unwritten: Vec<_> = self.stacks.iter().collect();
-        // Stacks behind one proxy get the same advice about it, so don't repeat a listing that is only a sentence.
+        // Stacks behind one proxy can get the same advice, so don't repeat a listing that is only a sentence.
         let mut sentences = BTreeSet::new();
         let mut new_listings = |stack: &ComparedStack| {
             let mut listings = stack.details.below_rows.clone();
@@ -159,7 +159,7 @@ impl DiffReport<'_> {
                 new_listings(stack).iter().try_for_each(|own| listing(own, owner, page))?;
             }
         }
-        // A stack without rows has no section, so its listings need a heading.
+        // The remaining stacks, such as those without rows, are in no section, so their listings need a heading.
         for stack in unwritten {
             let listings = new_listings(stack);
             if !listings.is_empty() {

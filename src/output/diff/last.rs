@@ -285,8 +285,8 @@ fn describe_triggered(problem: &ShownProblem) -> String {
     }
 }
 
-/// Describes the errors that make deploys of the `commits` fail, but that are older than all of them. Each is named
-/// once, with the newest commit that has it. `commits` has the newest first.
+/// Describes the errors that make deploys of the `commits` fail, but that none of them introduces. Each is named once,
+/// with the newest commit that has it. `commits` has the newest first.
 fn older_errors(commits: &[CommitVerdict]) -> Vec<String> {
     let mut errors = IndexMap::new();
     for (at, commit) in commits.iter().enumerate() {

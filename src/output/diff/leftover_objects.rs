@@ -112,8 +112,9 @@ fn unused(swarm: &SwarmSelection) -> String {
 
 /// Says what becomes of the objects with these `names`, which the stack file has dropped but a deploy does not remove.
 ///
-/// `users` are the services that still use them, or `None` if not all services of the swarm are known. `former_users`
-/// stop using them in this deploy. `unused` is the `swarm-plan unused` command, which lists what can be removed.
+/// `users` are the services that still use them, or `None` for a service, and if not all services of the swarm are
+/// known. `former_users` stop using them in this deploy. `unused` is the `swarm-plan unused` command, which lists what
+/// can be removed.
 fn fate(
     object: Object,
     names: &[String],

@@ -61,7 +61,8 @@ impl ReviewedComparison<'_> {
         let impact = self.problem_for(change).map(|it| shown(&it.block.message).replace('`', ""));
 
         let text = if self.diff.reach(Stage::Services) == Reach::Not {
-            // The deploy stops at a network, secret or config. Only the services that use it get a text.
+            // The deploy stops before it updates any service. Only those that use a failing network, secret or config
+            // get a text.
             shown(&failure(failing_object(self.diff, key)?))
         } else if change.outcome == Outcome::None {
             // An unchanged service can still suffer from the changes to others.

@@ -48,8 +48,7 @@ impl ComparedChange {
         let report = || DiffReport::new(self, verdict, options);
         match options.format {
             PlanFormat::Json => {
-                // A comparison with a whole swarm can fail although no stack shows why, so only its JSON has the
-                // reason.
+                // Give the reason only for a comparison with a whole swarm, which can fail although no stack shows why.
                 self.write_json_with(verdict.reason().filter(|_| self.is_of_whole_swarm), out)
             }
             PlanFormat::Human => report().write_text(options.view, out),

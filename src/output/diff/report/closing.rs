@@ -13,8 +13,8 @@ use crate::review::needs;
 /// Returns the sentence about the external objects and variables that the deploys did not need before.
 pub(super) fn needs(stacks: &[ComparedStack]) -> Option<String> {
     let all: Gaps = stacks.iter().map(|it| &it.needs).collect();
-    // Leave out an external network that an existing stack needed before this change, because it must be there already.
-    // `all_gaps` has all that a stack depends on, and `needs` only the new part.
+    // Assume that an external network is already there if an existing stack needed it before this change, and leave it
+    // out. `all_gaps` has all that was not checked for a stack, and `needs` only what it newly depends on.
     let is_in_use = |kind, gap: &Gap| {
         let has = |gaps: &Gaps| gaps.each().any(|(own, it)| own == kind && it.name == gap.name);
         kind == GapKind::ExternalNetworks
@@ -50,7 +50,7 @@ pub(super) fn doubts<'a>(
     let mut doubts = ChangeGaps::default();
     for ShownProblem { finding, block, .. } in problems {
         let cause = finding.as_ref().map_or(&ChangeGap::Other, |it| it.change_gap());
-        // A row with the sign `?` already shows such an edit, and says that its effect is not known.
+        // If any service has a row with the sign `?`, assume that the rows already show such an edit as unknown.
         let is_shown_by_row = has_doubtful_row && matches!(cause, ChangeGap::ShownInRows);
         if !is_shown_by_row {
             let help = block.help.first().and_then(Help::first_in_one_line);

@@ -419,7 +419,7 @@ impl ReviewedComparison<'_> {
             RestartImpact::Unknown if self.is_cut_off(change) => {
                 restart_with("").with_lasting_risk()
             }
-            // Without a forecast, `pace` still says how many tasks restart together, as in "one task at a time".
+            // No task is replaced, so there is no forecast.
             RestartImpact::Unknown => restart_with(&pace(spec, change)),
             RestartImpact::Proceeds(forecast) => match &forecast.effect {
                 UpdateEffect::Reruns(_) => {
@@ -445,7 +445,7 @@ impl ReviewedComparison<'_> {
     }
 
     /// Returns the effect of a restart if a finding says that the new tasks might not work, or will not get a node.
-    /// Returns `None` if the simulated update should decide instead.
+    /// Returns `None` if there is no such finding, or if it is about nodes and the simulation can decide instead.
     ///
     /// The simulation assumes that new tasks work, and only runs if the nodes are known, so it can miss both problems.
     fn doubtful_update(&self, change: &Change) -> Option<RowEffect> {
@@ -571,8 +571,8 @@ fn pace(spec: &ServiceSpec, change: &Change) -> String {
     }
 }
 
-/// Returns the effect "might restart" for a change whose outcome is unknown, and says what it depends on: a variable
-/// with an unknown value, the nodes of the tasks, or an env file.
+/// Returns the effect "might restart" for a change whose outcome is unknown. It says what that depends on if it is a
+/// variable with an unknown value, the nodes of the tasks, or an env file.
 fn possible_restart(change: &Change) -> RowEffect {
     if !change.depends_on.is_empty() {
         let names: Vec<_> =

@@ -39,7 +39,7 @@ pub(super) fn masked_parts(value: &str) -> Option<String> {
 /// Splits a long value, such as a URL, into the parts at which a report may shorten it: its separators and the texts
 /// between them. `db:5432/shop` becomes `db`, `:`, `5432`, `/` and `shop`, but `${TAG:-1}` stays whole.
 ///
-/// Returns `None` for a value with spaces, which is compared word by word.
+/// Returns `None` for a value with whitespace.
 fn parts(value: &str) -> Option<Vec<&str>> {
     let mut parts = Vec::new();
     let (mut start, mut depth) = (0, 0_usize);

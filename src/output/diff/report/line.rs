@@ -218,11 +218,11 @@ impl Slot<'_> {
     /// Returns the lines of the report for a setting whose value changes from `old` to `new`.
     ///
     /// The layout depends on the size. Short values share a line, as in `postgres:16 → 17`, and longer ones get a `-`
-    /// and a `+` line. Values with several lines are compared line by line, and very long ones word by word.
+    /// and a `+` line, or are cut down to the parts that differ. Scripts are compared line by line.
     fn replaced(self, old: &str, new: &str) -> Vec<EditLine> {
         let [old, new] = [old, new].map(|it| with_short_masks(&with_short_digests(it)));
-        // Both values are masked, so they look the same if only a secret has changed. Of a long value, show the part
-        // that has the masks.
+        // Both values are masked, so they look the same if only a secret has changed. Of a long value without spaces,
+        // show the part that has the masks.
         if old == new {
             let new = self.masked_if_script(&new);
             let excerpt =
@@ -258,8 +258,8 @@ impl Slot<'_> {
         }
     }
 
-    /// Compares two versions of a command with several lines, such as the script after `sh -c`. Returns a line of the
-    /// report for each line that is removed, added, edited or indented differently.
+    /// Compares two versions of a command with several lines, such as the script after `sh -c`. Returns the report's
+    /// lines for those that are removed, added, edited or indented differently.
     ///
     /// The lines are compared as they are `written`, but printed as `shown`, in which secrets are masked.
     fn script(self, old: &str, new: &str) -> Vec<EditLine> {
@@ -345,7 +345,8 @@ impl Slot<'_> {
             replaces_word || removed.iter().chain(added).all(|it| is_whole_flag(it))
         });
 
-        // The words are masked, so they are equal if only a secret has changed. No word could show that edit.
+        // The words are masked, so they are equal if only a secret has changed, and has kept its length. No word could
+        // show that edit.
         let has_visible_edit = old != new;
 
         if changes_only_flags && !is_short(&before, &after) && has_visible_edit {

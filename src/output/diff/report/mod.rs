@@ -177,7 +177,7 @@ impl ComparedChange {
 impl<'a> DiffReport<'a> {
     /// Arranges the compared stacks into the report of `diff`, and words the `verdict`, which is already decided.
     ///
-    /// Most problems become finding blocks. Three kinds become closing sentences instead: failures that only the
+    /// Most problems become finding blocks. Three kinds can become closing sentences instead: failures that only the
     /// simulation shows, old errors that have nothing to do with the edits, and "doubts". Those are changes whose
     /// effect is not known, such as an edit of a script that could not be followed.
     pub(crate) fn new(
@@ -200,7 +200,8 @@ impl<'a> DiffReport<'a> {
         let counted = counted_findings(&shown, policy);
         let mut findings: Vec<_> = counted.iter().map(|it| it.weight).collect();
         findings.extend(change.listed_elsewhere.iter().map(|it| it.weight));
-        // Beside a changed stack, a file that seems to be for Compose is only `mentioned` in a closing sentence.
+        // Beside a changed stack, the verdict leaves out a file that seems to be for Compose. Without `-v`, it is only
+        // `mentioned` in a closing sentence.
         let (main_stacks, mentioned) = undeployed::set_aside(stacks);
         let counts = verdict::Counts {
             stacks: &main_stacks,
@@ -335,15 +336,15 @@ fn counted_findings<'a>(
             // All sides of a conflict between stacks, such as over a port, have this fingerprint.
             conflict.clone()
         } else if RuleTopic::of(block.rule) == RuleTopic::ChangedContent {
-            // Alternative files of one stack declare the same config, which was edited only once.
+            // Alternative files of one stack can declare the same config or secret, which was edited only once.
             block.message.clone()
         } else {
             format!("{:?} {:?}", block.rule, block.locations)
         };
         // Problems that no rule reports may differ only in their messages.
         let message = if block.rule.is_none() { &block.message[..] } else { "" };
-        // All removed services have the same location, so their names must tell them apart. The sides of a conflict
-        // have different names too, but are one problem.
+        // Removed services can share a location, so their names must tell them apart. The sides of a conflict have
+        // different names too, but are one problem.
         let subject = block.names.subject.as_ref().filter(|_| block.conflict.is_none());
         if counts && seen.insert((key, subject, message)) {
             counted.push(problem);
@@ -354,7 +355,7 @@ fn counted_findings<'a>(
 
 /// Sorts the findings about plain-text passwords by urgency. Other problems keep their places.
 ///
-/// A report names only the first few such findings and counts the rest, so a real token must come before a weak
+/// A block names only the first few of its findings and counts the rest, so a real token must come before a weak
 /// password.
 fn with_urgent_passwords_first<'a>(
     mut problems: Vec<(&'a str, &'a ShownProblem)>,
