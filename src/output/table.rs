@@ -336,7 +336,7 @@ impl ColumnTable {
 
         let mut passes =
             vec![whole_items, whole_words, longest_words, whole_names, short_words.clone()];
-        // A wide last column keeps its width until the words in all other columns are broken.
+        // A wide last column does not shrink below `WIDE_PROSE` until the long words in the other columns are broken.
         if self.has_wide_last_column {
             for minimums in &mut passes {
                 minimums[last] = minimums[last].max(WIDE_PROSE);

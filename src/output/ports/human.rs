@@ -6,7 +6,7 @@ use termcolor::WriteColor;
 
 use crate::output::ports::{PortsReport, words};
 
-/// Writes the report of `ports` for a terminal: a table of ports for each swarm, and then the verdict.
+/// Writes the report of `ports` for a terminal: a table of ports for each swarm, and then the findings and the verdict.
 pub(super) fn write(report: &PortsReport, out: &mut dyn WriteColor) -> io::Result<()> {
     report.swarms.write_text(&report.conclusion(), report.width, out, |ports, page| {
         let table = words::table(ports);

@@ -6,7 +6,8 @@ use crate::output::markdown::message_to_markdown;
 use crate::output::plan::markdown_table;
 use crate::output::ports::{PortsReport, words};
 
-/// Writes the report of `ports` as Markdown: the verdict, and then a table of ports and the notes for each swarm.
+/// Writes the report of `ports` as Markdown: the verdict and the findings, a table of ports and the notes for each
+/// swarm, and then the closing remarks.
 pub(super) fn write(report: &PortsReport, out: &mut dyn Write) -> io::Result<()> {
     report.swarms.write_markdown(&report.conclusion(), out, |ports, out| {
         let table = words::table(ports);

@@ -64,8 +64,8 @@ pub(crate) enum Firewall {
 
 impl Firewall {
     /// Writes the rules of this firewall for the ports in `matrix`. `peers` are the addresses of the nodes, and
-    /// `clients` the networks that may use the published ports. Without such networks, each port keeps the sources that
-    /// the inventory allows.
+    /// `clients` the networks that may use the published ports. Without such networks, the inventory's limits on those
+    /// ports apply. The rules for ufw and firewalld cannot enforce either.
     ///
     /// `objections` are the findings about published ports. A port with an error is forbidden, and the rules block it
     /// or leave it out if the firewall allows that. A comment at the end says what happens to each such port.

@@ -105,7 +105,7 @@ impl PortsReport<'_> {
         closing.extend(self.swarms.check_advice().or(rules));
         let main_limit = self.swarms.contents().find_map(words::unknown_firewall);
 
-        // The verdict already names the rejected stacks, so they are not listed as unchecked too.
+        // The verdict already covers the rejected stacks, so they are not listed as unchecked too.
         let mut gaps: Gaps = self.swarms.contents().map(|it| &it.gaps).collect();
         gaps.remove(GapKind::RefusedStacks);
 

@@ -368,8 +368,8 @@ fn how_to_open(matrix: &Matrix, group: &Group, blockers: &[Blockers]) -> String 
     join_with_and(&fixes)
 }
 
-/// Returns the text of `--show notes`: firewall advice for each kind of port that the swarm has. A single node gets
-/// none about the traffic of overlay networks, which only flows between nodes.
+/// Returns the text of `--show notes`: firewall advice on overlay networks, published ports and outgoing connections. A
+/// single node gets none on overlay networks, whose traffic only flows between nodes.
 pub(super) fn notes(matrix: &Matrix) -> Vec<String> {
     let data_path = matrix.rows.iter().find(|it| it.purpose == Purpose::DataPath);
     let data_path = data_path.filter(|_| !has_one_node(matrix)).map(|row| {

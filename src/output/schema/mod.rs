@@ -91,7 +91,7 @@ fn merge_variants(keywords: &mut Map<String, Value>) {
 /// Corrects the optional fields in the JSON Schema of an object.
 ///
 /// A field that [`may_be_absent`] has marked is removed from `required`, because earlier releases did not write it. Any
-/// other optional field is an `Option` whose `None` is a missing key, so it must not be null.
+/// other optional field is assumed to be left out if it has no value, so it must not be null.
 fn simplify_optional_fields(keywords: &mut Map<String, Value>) {
     let mut required = keywords.get("required").and_then(Value::as_array).cloned();
     let Some(Value::Object(fields)) = keywords.get_mut("properties") else { return };

@@ -75,8 +75,8 @@ impl Corrections {
         Some(escape_control_chars(&advice).into_owned())
     }
 
-    /// Suggests the `swarm-plan add` command that lists a stack in the settings, if its errors might be false because
-    /// its deploy supplies an input that we have not seen.
+    /// Suggests the `swarm-plan add` command that lists a stack in the settings, if its deploy might supply an input
+    /// that we have not seen, which would make its errors false.
     fn advice_to_list(&self) -> Option<String> {
         let (input, command) = self.listing.as_ref()?;
         let command = escape_control_chars(command);

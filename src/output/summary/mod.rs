@@ -40,7 +40,7 @@ pub(super) struct CheckSummary {
 }
 
 impl CheckSummary {
-    /// Returns the verdict of `check` and the sentences above it, without tips about the command line.
+    /// Returns the verdict of `check` and the sentences above it. The next steps are left to [`next_steps`].
     /// `reported_variables` are the variables whose passwords a printed finding already reports.
     pub(super) fn of(report: &CheckReport, reported_variables: &FxHashSet<&str>) -> Self {
         // Gaps are the inputs that were not checked, and doubts are the changes whose effect is not known.
@@ -52,7 +52,7 @@ impl CheckSummary {
         let (mut verdict, mut sentences) = match report.scope {
             // `check --new` lists only the findings that a change adds.
             CheckScope::Change(omissions) => omissions.summary(report, gaps, &mut doubts),
-            // A run without stacks, as in a hook whose commit touches none, is worded like a change that adds nothing.
+            // A run without stacks, as when `--changed` selects none, is worded like a change that adds nothing.
             // A report without `gaps` is only a list of findings, and knows nothing about a change.
             _ if report.stacks.is_empty() && report.gaps.is_some() => {
                 ChangeOmissions::default().summary(report, gaps, &mut doubts)
@@ -171,8 +171,8 @@ fn closing_on_all(
 
     // With `-v`, a table has every gap.
     if !report.options.shows_all {
-        // The limits are gaps such as the external secrets that an offline run cannot look up. A hook would repeat them
-        // at every commit, so it only names the inputs that could not be read.
+        // The limits are gaps such as the external secrets that an offline run cannot look up. `--changed` would repeat
+        // them at every commit, so it only names the inputs that could not be read.
         let mut limits =
             if matches!(report.scope, CheckScope::All) { gaps.clone() } else { Gaps::default() };
         // Every report would name the images, which teaches people to skip this paragraph.

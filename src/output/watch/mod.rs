@@ -209,8 +209,8 @@ pub(crate) const NO_NETWORKS: &str =
     "Networks were not compared, as the manager does not show them.";
 
 impl WatchView {
-    /// Describes the progress of a service, such as `2/3 tasks replaced`. With `details`, it adds which tasks still run
-    /// and what a stalled service is waiting for.
+    /// Describes the progress of a service, such as `2/3 tasks replaced`. With `details`, it adds remarks, such as
+    /// which tasks still run or what a stalled service is waiting for.
     pub(crate) fn describe(
         &self,
         progress: &Progress,
@@ -219,7 +219,7 @@ impl WatchView {
         let mut parts = vec![self.state(progress, details)];
         if let Some(details) = details {
             // A server that stops gracefully after a failed health check exits with 0, and Swarm records no error. That
-            // is only worth a mention while some task does not run.
+            // is no longer worth a mention once the service is `Watched` or `Converged`.
             if details.may_be_unhealthy
                 && !matches!(progress.state, State::Watched | State::Converged)
             {
@@ -309,8 +309,9 @@ impl WatchView {
         }
     }
 
-    /// Returns the line that `watch` shows for a service. During an update, it ends with the elapsed and the predicted
-    /// time, as in `2/3 tasks replaced, 20s of ~45s`. `now` is the number of milliseconds since the start.
+    /// Returns the line that `watch` shows for a service. During an update with a prediction, it ends with the elapsed
+    /// and the predicted time, as in `2/3 tasks replaced, 20s of ~45s`. `now` is the number of milliseconds since the
+    /// start.
     pub(crate) fn timed_line(
         &self,
         now: u64,

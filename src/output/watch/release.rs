@@ -62,7 +62,7 @@ impl WatchDetails {
     }
 
     /// Returns the `states` for the last JSON event of `watch`: the services that the deploy changed or that did not
-    /// converge, each with its running images and the command that undoes its deploy.
+    /// converge, each with its running images and any command that undoes its deploy.
     pub(super) fn last_states(&self) -> Vec<LastState<'_>> {
         let shown =
             self.progress.iter().filter(|it| it.state != State::Converged || self.is_changed(it));
@@ -94,8 +94,8 @@ impl WatchDetails {
             // A job runs again with every deploy, and a scheduled service at its next run.
             let runs_again = service.spec.mode.is_job()
                 || self.details.get(name).is_some_and(|it| it.has_next_run);
-            // A deploy does not restart a task that its restart policy has given up on. `is_given_up` below shows that
-            // only a moment after the failure, so infer it from the state too.
+            // A deploy does not restart a task that its restart policy has given up on. `is_given_up` below can lag
+            // behind the failure, so infer it from the state too.
             let is_just_given_up =
                 progress.state == State::Failed && !runs_again && versions.has_failed_slot();
             // The update has stopped halfway: the new version fails, but some tasks still serve.

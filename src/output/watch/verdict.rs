@@ -120,8 +120,8 @@ impl WatchVerdict<'_> {
         let watched = self.watched;
         let mut diff = SuggestedCommand::reading_swarm(&watched.swarm, "diff --live")
             .words(&watched.file_options);
-        // After a deploy of several stacks, `name` is a list such as `blog, shop`. The command then names none, so that
-        // `diff` compares all stacks of the repository.
+        // After a deploy of several stacks, `name` is a list such as `blog, shop`. That is no stack name, so the
+        // command gets no `-s`.
         let is_one_stack = !self.view.name.contains(", ");
         if is_one_stack {
             diff = diff.option("-s", &self.view.name);

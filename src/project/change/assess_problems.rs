@@ -61,7 +61,7 @@ impl<'o> Scale<'o> {
     /// Returns the settings that decide how `diff` weighs the problems of deploying `inputs` on top of `old`.
     ///
     /// New findings are listed from the severity `least` on. With `excuses_outage`, as in `diff --live --new`, the
-    /// deploy is not blamed for services that are already down.
+    /// deploy is not blamed for services that are already down and that it leaves alone.
     pub fn new(
         inputs: &DeployInputs,
         old: &'o OldState,
@@ -188,7 +188,7 @@ impl<'o> Scale<'o> {
         }
 
         // Between two versions of the files, only the edit is under review. Against a swarm, its state is too, so
-        // old risks still count there, except for those of a published port that stays as it is.
+        // this step only drops an old warning about a published port that stays as it is.
         let reviews_only_edit = !self.is_against_swarm();
         if is_old_warning_about_untouched_port(finding, diff)
             || (reviews_only_edit && is_unrelated_old_risk(finding, diff))
@@ -225,8 +225,8 @@ impl<'o> Scale<'o> {
         let rejects =
             |(_, weight): &(_, ProblemAssessment)| weight.effect() == ProblemEffect::Rejects;
         if !findings.iter().any(rejects) {
-            // If the change edits a stack that was already rejected, the report counts its old mistakes, and needs them
-            // all. Otherwise, one is enough to explain the rejection.
+            // If the change edits a stack that was already rejected, keep all old reasons for that. Otherwise, one is
+            // enough to explain the rejection.
             let max_listed = if blame_if_not_new == Blame::Past { usize::MAX } else { 1 };
             findings.extend(old_findings.into_iter().filter(rejects).take(max_listed));
         }
@@ -339,7 +339,7 @@ fn unexplained_failure(
 }
 
 /// Returns the most serious way in which a deploy fails according to its `diff` and its simulated `plan`: Docker
-/// rejects it, its tasks cannot run, or Docker might stop it.
+/// rejects it, the simulation has a fatal problem, or Docker might stop it.
 ///
 /// Returns `None` if it does not fail, or if its findings already say as much. `worst` is their most serious effect.
 pub(crate) fn failure_beyond(

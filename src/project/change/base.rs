@@ -325,7 +325,8 @@ fn further_commands(chosen: &[StackDeploy], pairs: &[Option<usize>]) -> Vec<bool
 }
 
 /// Whether `new` is only another command for the stack that `other` deploys, as when a pipeline is added for a stack
-/// that `deploy.sh` already deploys. Any sign of another environment or swarm makes it a separate stack.
+/// that `deploy.sh` already deploys. Signs of another environment or swarm, such as another env file, make it a
+/// separate stack.
 fn is_further_command(new: &StackDeploy, other: &StackDeploy) -> bool {
     // Reports tell stacks of one name apart by a *qualifier*, such as `staging`. If both qualifiers only name the
     // commands, as in `deployed by deploy.sh:3`, discovery has found no other difference.

@@ -96,8 +96,8 @@ fn complete_outcome(
         set_ages(outcome, old, prepared, sources, inputs, severity);
         add_outages_to_new_findings(outcome, &prepared.stack);
     } else {
-        // If Docker rejects the base, an older commit replaces it. The hook and the editor print no summary that could
-        // say so, so the findings have to.
+        // If Docker rejects the base, an older commit may replace it. The hook and the editor print no summary that
+        // could say so, so the findings have to.
         name_compared_commit(&mut outcome.report.findings, old);
     }
     debug_log::deploy_outcome(&inputs.deploy, outcome, sources);
@@ -192,8 +192,8 @@ fn context_after<'a>(
     // either `in_swarm` says so, or `old` is the real swarm.
     let starts_from_real_swarm = || old.stack().is_none() && inputs.context().running().is_some();
     let can_reuse_simulation = in_swarm.is_some() || starts_from_real_swarm();
-    // `AssumedChange` is a second pass, with only the rules that depend on what runs. The first pass, over the files
-    // alone, has already done the slow search for secrets.
+    // `AssumedChange` runs only the rules that depend on what runs. The slow search for secrets is left to the check of
+    // the files alone.
     let depth = if scope.rules == RulesToRun::AssumedChange {
         WITHOUT_SECRET_SEARCH
     } else {

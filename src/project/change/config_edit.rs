@@ -106,8 +106,8 @@ impl ConfigVersions<'_> {
         Some(edit)
     }
 
-    /// Whether no line of the config may be shown: a stack uses its file as a secret, or one of its versions has a
-    /// private key or lists passwords.
+    /// Whether no line of the config may be shown: a stack uses its file as a secret, it is named like a password file,
+    /// or one of its versions has a private key or lists passwords.
     fn is_confidential(self, old_text: &str, new_text: &str) -> bool {
         let files = self.files();
         let is_secret_elsewhere = files.iter().any(|it| self.secret_files.contains(it));
@@ -128,7 +128,7 @@ impl ConfigVersions<'_> {
     ) {
         let files = self.files();
         let committed = history::committed_lines(&self.inputs.deploy.source.root, &files);
-        // The lines that the edit of a tracked file adds are about to be committed.
+        // Assume that the lines which the edit of a tracked file adds are committed, or are about to be.
         let is_under_review = self.is_under_review();
         let masked_old = config::masked_lines(old_text, new_text);
         let masked_new = config::masked_lines(new_text, old_text);

@@ -55,7 +55,8 @@ impl Consequences {
                 .extend(status_findings.filter(|it| it.origin == FindingOrigin::State).cloned());
         }
 
-        // A service is *idle* if the deploy starts no task of it. An old error in such a service does no harm.
+        // A service is *idle* if the deploy starts no task of it. An old error that only stops new tasks then does no
+        // harm.
         let changes = outcome.diff.iter().flat_map(Diff::changes);
         let idle = changes.filter(|it| it.object == Object::Service && !starts_tasks(it));
         // `fails` is for a failure that only the comparison or the simulation shows, since findings report their own.
@@ -77,9 +78,9 @@ impl Consequences {
     /// Also moves the *unnamed impacts*: findings that an ignore comment silences without naming what it accepts.
     fn move_findings_to(&mut self, stack: &mut StackReport, relation: ChangeProximity) {
         let mut findings = std::mem::take(&mut self.findings);
-        // A finding about the change, such as a renamed volume, always stays. One about the resulting state, such as a
-        // lack of memory, only stays if the base did not have it. That can't be shown if all findings count as new, as
-        // with `pre-commit run --all-files`.
+        // Keep the findings about the change, such as a renamed volume. Keep one about the resulting state, such as a
+        // lack of memory, only if the base did not have it. That can't be shown if all findings count as new, as with
+        // `pre-commit run --all-files`.
         let counts_in_full = relation == ChangeProximity::CountsInFull;
         let existed_before = |consequence: &Finding| {
             stack.findings.iter().any(|it| !it.is_new() && it.is_at_place_of(consequence))

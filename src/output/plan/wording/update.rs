@@ -71,14 +71,14 @@ fn delay(spec: &ServiceSpec) -> Option<String> {
     })
 }
 
-/// Says how long a new task takes to pass its first health check. Returns `None` if that is no different from
-/// `assumptions.start`, the assumed time for any container to start.
+/// Says how long a new task takes to pass its first health check. Returns `None` if that is unknown, or no different
+/// from `assumptions.start`, the assumed time for any container to start.
 fn health(spec: &ServiceSpec, update: &Update, assumptions: Assumptions) -> Option<String> {
     let check = spec.task_template.container_spec.healthcheck.as_ref();
     let start = if check.is_some_and(|it| !it.test.is_empty()) {
         usual(spec, assumptions).start
     } else {
-        // The image may have a health check, which only the simulation knows, so measure the first new task that runs.
+        // `spec` does not show a health check that comes from the image, so measure the first new task that runs.
         // It can start once its image is pulled and, with `stop-first`, the old task in its place has stopped.
         let runs = update.steps.iter().find(|it| it.what == Happens::Runs)?;
         let before = update.steps.iter().filter(|it| it.place == runs.place && it.at < runs.at);

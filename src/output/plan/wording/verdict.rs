@@ -189,7 +189,7 @@ fn headline(planned: &SwarmPlan, causes: &[(Cause, Phrase)]) -> Phrase {
 }
 
 /// Returns the headline of a plan that has no problem to quote, such as `all 3 tasks can run`. The status can still be
-/// bad, for a reason that only `diff` shows.
+/// bad, as when a node is down.
 fn headline_without_cause(planned: &SwarmPlan) -> Phrase {
     let plan = planned.plan;
     let what_works = success(&[planned]);
@@ -226,7 +226,7 @@ fn headline_of_several(causes: &[(Cause, Phrase)], fatal_count: usize) -> Phrase
         text: first.text.clone()
             + &second.map_or_default(|it| format!("; {}", it.text))
             + &rest.unwrap_or_default(),
-        // The caller appends the answer to `--down` or `--drain` unless the text has it.
+        // `swarm_result` appends the answer to `--down` or `--drain` unless the text has it.
         has_answer: first.has_answer || second.is_some_and(|it| it.has_answer),
     }
 }
@@ -278,7 +278,7 @@ pub(in crate::output::plan) fn success(swarms: &[&SwarmPlan]) -> String {
     if !answers.is_empty() {
         return Vec::from_iter(answers).join("; ");
     }
-    // Without the real nodes, it is not known whether the tasks fit, so the headline only speaks of updates.
+    // If the report hides the made-up nodes, it cannot say whether the tasks fit, so it only speaks of updates.
     if swarms.iter().any(|it| it.hides_nodes()) {
         return updatable(swarms);
     }

@@ -126,8 +126,8 @@ fn describe_spread(spread: &Spread) -> String {
     format!("spread over `{}`: {}{why}", spread.label, values.join(", "))
 }
 
-/// Returns a remark in parentheses if nodes that cannot run the service make its spread uneven. `spread.idle` has the
-/// values of the label that only such nodes have.
+/// Returns a remark in parentheses if the spread is uneven, and nodes that cannot run the service may be the cause.
+/// `spread.idle` has the values of the label that only such nodes have.
 fn why_uneven(spread: &Spread) -> Option<String> {
     let least = *spread.values.values().min()?;
     let most = *spread.values.values().max()?;

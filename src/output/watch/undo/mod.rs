@@ -70,7 +70,7 @@ impl WatchDetails {
             });
         }
 
-        // No such service is down at the moment, but a database may have been when the task failed.
+        // No current outage is to blame, but a database may have been down when the task failed.
         let service = self.state.running.services.get(name)?;
         let database = service.versions().last_failure()?.missed_database()?;
         Some(format!(

@@ -36,8 +36,9 @@ pub(in crate::change) fn set_ages(
     // Without a diff, as when Docker refuses the files, the findings keep the ages that they have.
     let DeployAnalysis { diff: Some(diff), report, .. } = outcome else { return };
     let findings = &mut report.findings;
-    // With a Git revision, `impact` has the findings of `check` for the whole repository. Only that knows whether
-    // another stack needs an ignore comment, so its new `unused-ignore` findings are adopted below in place of these.
+    // With a Git revision, `impact` has this stack's findings from a check of the whole repository. Only that knows
+    // whether another stack needs an ignore comment, so its new `unused-ignore` findings are adopted below in place of
+    // these.
     if old.impact().is_some() {
         findings.retain(|it| it.rule != swarm_plan_lint::rules::id::UNUSED_IGNORE);
     }
@@ -72,8 +73,8 @@ pub(in crate::change) fn set_ages(
 /// that stay below the severity `least` are skipped.
 ///
 /// If the deploy undoes the last one, `since_earlier` has its edits since the state before that. A finding that comes
-/// back with that state is not new. The exception is a broken reference to another service: that state is rebuilt from
-/// the running services, so it lacks any that were removed since.
+/// back with that state is not new. The exception is the group `References`, which has the rules about calls to other
+/// services: that state is rebuilt from the running services, so it lacks any that were removed since.
 fn set_ages_from_edits(
     findings: &mut [Finding],
     edits: &SwarmEdits,
@@ -114,8 +115,8 @@ fn findings_of_check<'a>(
     };
 
     let findings = impact.findings.iter();
-    // If Docker rejects the files of the revision, `diff` compares with the last version that could have been deployed,
-    // so the ages have to be corrected.
+    // If `diff` has replaced a revision that Docker rejects with the last version that could have been deployed, the
+    // ages have to be corrected.
     let replaces_rejected_base =
         matches!(old.fixed_rejection(), Some(FixedRejection::ComparedWith(_)));
     if replaces_rejected_base {

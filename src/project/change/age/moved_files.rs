@@ -12,8 +12,8 @@ use crate::deploy::report::{RepositoryReport, StacksToCheck};
 
 impl ChangeBase {
     /// Decides whether a warning about a relative path, such as `./conf:/etc/app`, counts as new after its file has
-    /// moved. It does not, unless the deploy runs outside the swarm, where a move does not reach the copies on the
-    /// nodes.
+    /// moved. It does not, unless the path is resolved off the nodes, as by a remote client. A move then does not reach
+    /// the copies on the nodes.
     ///
     /// Findings of two versions are matched by their *identities*. To make them match, an `earlier` finding gets those
     /// of its counterpart in `today`'s `report`.
@@ -72,8 +72,8 @@ impl FileVersions<'_> {
                 .is_some_and(|(from, to)| from != to && self.has_moved(from.as_ref(), to.as_ref()))
     }
 
-    /// Whether the change has moved a file or a directory from the path `from` to `to`: nothing is left at the old
-    /// path, and at least one of its files has arrived at the new one.
+    /// Whether the change has moved a file or a directory from the path `from` to `to`: none of its files is left at
+    /// the old path, and at least one has arrived at the new one.
     fn has_moved(&self, from: &Path, to: &Path) -> bool {
         // If `to` existed before, the mount has switched to other files.
         if !self.old.committed(to).is_empty() {

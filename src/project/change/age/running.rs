@@ -271,8 +271,7 @@ fn is_edited(change: &Change, field: &Field, diff: &Diff) -> bool {
 /// Exports the stack of `inputs` from a `state` of the swarm to a stack file in memory, and runs the rules on it. This
 /// makes the findings of two states comparable.
 ///
-/// The file is checked on its own, without the deploy's variables and nodes. What that misses is missing for both
-/// states.
+/// The file is checked without the deploy's variables and nodes. What that misses is missing for both states.
 fn analyze_export(
     mut state: DeployedState,
     configs: &ExportedConfigs,

@@ -50,8 +50,8 @@ impl ChangeBase {
     /// Checks the stacks of the base commit, to learn which findings of today's `report` they already had. `relations`
     /// says how the change affects each of today's stacks.
     ///
-    /// To save time, an unedited stack runs only the rules that found something today. Returns the base's report, and
-    /// the indexes of the stacks on which all rules ran.
+    /// To save time, a stack that the change leaves alone may skip the rules that found nothing today. Returns the
+    /// base's report, and the indexes of the stacks that had to run all rules.
     pub(in crate::change) fn check(
         &mut self,
         today: &StacksToCheck,

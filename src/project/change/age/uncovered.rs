@@ -27,7 +27,7 @@ impl RepositoryChange {
             let Some(old) = earlier.stack(index).filter(|it| it.is_malformed) else {
                 continue;
             };
-            // Only an edit of the stack can have repaired it. The search of its history is needless without a new
+            // Assume that only an edit of the stack repairs it. The search of its history is needless without a new
             // finding.
             let is_edited = self.relations[stack.index] == ChangeProximity::Touched;
             if is_edited && stack.findings.iter().any(Finding::is_new) {
@@ -55,7 +55,7 @@ impl RepositoryChange {
             return;
         }
 
-        // There is no such commit, so guess from whether the malformed version already had the finding's line.
+        // No such commit was found, so guess from whether the malformed version already had the finding's line.
         let hidden: Vec<_> =
             stack.findings.iter().map(|it| was_hidden(it, stack, malformed)).collect();
         for (finding, is_hidden) in stack.findings.iter_mut().zip(hidden) {
