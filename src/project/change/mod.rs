@@ -308,7 +308,8 @@ impl RepositoryChange {
     }
 
     /// Completes `relations`, which say how closely the change affects each stack, by comparing how it is deployed in
-    /// the first base and `today`. For example, a stack is affected if its script passes another variable.
+    /// the first base and `today`. For example, a stack is affected if its script passes another variable. Also
+    /// corrects the guesses of `check` in both versions, and marks the bystanders.
     fn relate_to_first_base(&mut self, today: &mut StacksToCheck) {
         let Some(base) = self.bases.first_mut() else { return };
         let relations_by_deploy = base.relations(today, &self.paths);
@@ -316,7 +317,7 @@ impl RepositoryChange {
             *relation = by_deploy.max(*relation);
         }
 
-        // An unaffected stack is the same in both trees, so the base need not parse it again.
+        // An unaffected stack counts as the same in both trees, so the base need not parse it again.
         base.reuse(today, |index| self.relations[index] == ChangeProximity::Unaffected);
         // Correct the guesses of `check` that the other version disproves, such as that two stacks with the same port
         // are on different swarms.
@@ -332,7 +333,7 @@ impl RepositoryChange {
     }
 
     /// Marks the *bystanders*: the unchanged stacks that must still be checked, because a changed stack can give them a
-    /// new finding, as when it takes their port.
+    /// new finding, as when it takes their port. A stack that is not part of the commit becomes unaffected instead.
     fn add_bystanders(&mut self, today: &StacksToCheck) {
         // Both versions count, because the change can move a stack to another swarm.
         let mut changed_deploys: Vec<&StackDeploy> = Vec::new();

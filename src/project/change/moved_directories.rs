@@ -86,12 +86,12 @@ impl Trees<'_> {
         })
     }
 
-    /// Whether the directory `from` has moved to `to` with all its files, as after `git mv boards ops/boards`. Both
-    /// paths are relative to the root of the repository.
+    /// Whether the directory `from` seems to have moved to `to` without leaving data behind, as after
+    /// `git mv boards ops/boards`. Both paths are relative to the root of the repository.
     fn has_moved_in_repository(&self, from: &Path, to: &Path) -> bool {
         let [before, after] = [from, to].map(|it| self.root.join(it));
-        // Anything that remains in the old directory may be data, except for hidden files and the way to the new one:
-        // `boards` can move to `boards/sales`.
+        // Assume that anything that remains in the old directory is data, except for hidden files and the way to the
+        // new one: `boards` can move to `boards/sales`.
         let is_left_over = |name: &String| {
             !name.starts_with('.') && !after.starts_with(before.join(name.trim_end_matches('/')))
         };
@@ -121,8 +121,8 @@ impl Trees<'_> {
         Revision::open(self.root, &name).or_log("a moved directory counts as data")?
     }
 
-    /// Whether the files that the tree `old` has in the directory `before` are now in `after`, and nothing suggests
-    /// that a service writes its own files there. `git mv` would leave those behind on the nodes.
+    /// Whether any file other than a placeholder has moved from `before` in the tree `old` to `after`, and nothing
+    /// suggests that a service writes its own files there. `git mv` would leave those behind on the nodes.
     fn has_all_files(&self, old: &dyn Files, before: &Path, after: &Path) -> bool {
         let committed = old.committed(before);
         let (placeholders, content): (Vec<&PathBuf>, Vec<_>) =

@@ -46,8 +46,9 @@ struct ExplainedValue {
 
 /// Returns the running values of the environment variables that a change edits, as far as a report may show them.
 ///
-/// A running value could be a password that was never in the repository, so only the parts that a commit has are shown.
-/// `judged` must have the values as they were read from the swarm, before any of them is hidden.
+/// A running value could be a password that was never in the repository, so it is only shown if it matches a committed
+/// one, and what variables have inserted may be masked. `judged` must have the values as they were read from the swarm,
+/// before any of them is hidden.
 pub(super) fn of(judged: ReportableChange, show_secrets: bool) -> OldValues {
     let histories = judged.outcome.report.change.iter().flat_map(|it| it.running.services.values());
     let committed: BTreeSet<&CommittedValue> =
@@ -66,8 +67,8 @@ pub(super) fn of(judged: ReportableChange, show_secrets: bool) -> OldValues {
         for field in &change.fields {
             let Some((name, running)) = running_variable(field) else { continue };
             let best = best_match(committed.iter().copied(), field, judged).or_else(|| {
-                // A snapshot has only a hash of the value. That fits any text with an unknown variable, so the search
-                // for the running commit can stop at the wrong one. Try the last few commits too.
+                // A snapshot can have a hash instead of the value. That fits any text with an unknown variable, so the
+                // search for the running commit can stop at the wrong one. Try the last few commits too.
                 let may_have_wrong_commit = StoredHash::read(running).is_some()
                     && variables_in(field, judged).next().is_some();
                 let history = judged.prepared.context.history.filter(|_| may_have_wrong_commit)?;
@@ -137,7 +138,7 @@ fn explain(
         judged.prepared.context.request.environment.get(&variable.name)
     };
 
-    // A snapshot has only a hash. Try to recover its text by filling in today's values or the committed ones.
+    // If a snapshot has only a hash, try to recover its text by filling in today's values or the committed ones.
     let text = match StoredHash::read(running) {
         Some(hash) => {
             let guesses = [
@@ -164,7 +165,7 @@ fn explain(
             continue;
         }
         // A `private` part is hidden. An `unchanged` one is in the new value too, so both sides mask it in the same
-        // way. A variable with a name such as `DB_PASSWORD` is always private.
+        // way. The value of a variable with a name such as `DB_PASSWORD` never counts as unchanged.
         let is_unchanged = today(variable).is_some_and(|it| it == value)
             && variables_in(field, judged).any(|it| *it == variable.name)
             && !is_secret_name(&variable.name);

@@ -352,7 +352,7 @@ impl ChangedPaths {
             return true;
         }
 
-        // The other tests compare with the base, and cannot find anything if only the prose of documents has changed.
+        // The other tests compare with the base. Assume that they find nothing if only prose in documents has changed.
         let Some(base) = old else { return false };
         if self.is_only_prose() {
             return false;

@@ -36,8 +36,9 @@ impl StackImpact {
         self.services_with_edited_source(inputs, workspace, &is_replaced)
     }
 
-    /// Returns the keys of the services whose image is built from a file that this change edits. Only the images that
-    /// `is_wanted` accepts count. It gets an unknown part as `*`, as in `shop/api:*` for `shop/api:${TAG}`.
+    /// Returns the keys of the services whose image may be built from a file that this change edits, unless they have
+    /// zero replicas. Only the images that `is_wanted` accepts count. It gets an unknown part as `*`, as in
+    /// `shop/api:*` for `shop/api:${TAG}`.
     pub fn services_with_edited_source(
         &self,
         inputs: &DeployInputs,
@@ -52,7 +53,7 @@ impl StackImpact {
             let from_source = changed.range(source.clone()..);
             let mut edited =
                 from_source.map_while(|file| Some((file, file.strip_prefix(source).ok()?)));
-            // The build context `.` also contains the stack files, the deploy script and the README.
+            // The build context `.` can also contain the stack files, the deploy script and the README.
             edited.any(|(file, relative)| !deploy_files.contains(file) && may_be_source(relative))
         };
         let has_edited_source = |service: &Service| {

@@ -15,8 +15,8 @@ use crate::deploy::report::StacksToCheck;
 /// Copies today's images of each edited stack to its version in the `base`, as `later_images`. `relations` has an entry
 /// for each of `today`'s chosen stacks.
 ///
-/// Two stacks with the same services and images are taken for copies on different swarms, whose ports don't conflict.
-/// Both sides must make that guess with the same images, or renaming an image would make such conflicts look new.
+/// Two stacks with the same services and images can be taken for copies on different swarms, whose ports don't
+/// conflict. Both sides must guess with the same images, or renaming an image would make such conflicts look new.
 pub(super) fn share_with_base(
     base: &mut ChangeBase,
     today: &StacksToCheck,

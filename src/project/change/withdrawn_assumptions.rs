@@ -57,7 +57,7 @@ impl Withdrawal {
 /// Makes a report show an error if an edit gets a working stack rejected by Docker.
 ///
 /// If Docker rejects a file, `check` may lower the error by guessing that another file or a step of the deploy repairs
-/// it. This withdraws such guesses from each edited stack whose old version has worked without them.
+/// it. This withdraws such guesses from the edited stacks that have [`rejections_without_assumptions`].
 pub(super) fn withdraw_from_edited(
     base: &mut ChangeBase,
     today: &mut StacksToCheck,

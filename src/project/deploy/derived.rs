@@ -77,13 +77,13 @@ impl StackDeploy {
         let method = &mut self.own_source().method;
         method.waits_for_tasks = false;
         method.release = ReleaseMode::StepsOfThisRun;
-        // If the repository deploys the stack in another way, what is known about that command still applies.
+        // If the repository deploys the stack in another way, the other facts about that command still apply.
         if !self.is_deployed_by_script() {
             return self;
         }
 
-        // The repository's own deploy command is `diff --script`, so this run is the deploy. Earlier steps, such as
-        // `docker stack rm`, have already happened, and the files go to Docker as they are.
+        // The repository deploys with `diff --script`, so assume that this run is that deploy. Earlier steps, such as
+        // `docker stack rm`, have then already happened, and the files go to Docker as they are.
         self.options.strict = true;
         let method = &mut self.own_source().method;
         method.tool = Some(Tool::Docker);
@@ -167,8 +167,8 @@ impl StackDeploy {
         self
     }
 
-    /// Drops what the deploy script does only for other stacks, so that two versions of a deploy can be compared
-    /// without it. `may_use` says whether this stack may use a variable or an object with a given name.
+    /// Drops the variables and objects that only other stacks use, and some facts about all scripts, so that two
+    /// versions of a deploy can be compared without them. `may_use` says whether this stack may use a given name.
     ///
     /// For example, an edit of `export BLOG_TAG=2` is then no difference for a stack that never mentions `BLOG_TAG`.
     pub(crate) fn used_part(mut self, may_use: impl Fn(&str) -> bool) -> Self {
@@ -224,7 +224,7 @@ impl StackDeploy {
         self
     }
 
-    /// Returns this deploy with the settings and the node inventory that apply to it in another tree, such as an
+    /// Returns this deploy with the settings and the node inventory that apply to it in the tree `files`, such as an
     /// earlier commit. Its paths must be absolute. Fails if the settings cannot be read.
     pub(crate) fn configured_in(
         self,
@@ -234,7 +234,7 @@ impl StackDeploy {
     ) -> Result<Self, InputError> {
         let directory = self.directory()?;
         let configuration = project.configuration(&directory, files)?;
-        // Clear what the previous settings gave, since the other tree may have no settings file to replace it.
+        // Clear the previous settings file with its levels and baseline, since this tree may have none to replace it.
         let options = RunOptions {
             levels: Levels::default(),
             settings: None,

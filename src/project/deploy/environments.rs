@@ -35,9 +35,9 @@ impl Connection {
     /// Returns the `chosen` deploys that should be compared with the swarm of this manager. `others` are the deploys
     /// that the user has not chosen.
     ///
-    /// For example, `shop` has the environments staging and production, and this manager is that of staging. If both
-    /// are chosen, production is left out, because staging is its *rival*. If only production is chosen, it stays, but
-    /// is marked as being on the wrong swarm.
+    /// For example, the staging environment of `shop` goes to this manager, and production to another one. If both are
+    /// chosen, production is left out, because staging is its *rival*. If only production is chosen, it stays, but is
+    /// marked as being on the wrong swarm.
     pub fn narrow(&self, chosen: &[StackDeploy], others: &[StackDeploy]) -> Vec<StackDeploy> {
         let connected_chosen = ConnectedDeploys::among(chosen, self);
         let connected_others = ConnectedDeploys::among(others, self);
@@ -55,7 +55,7 @@ impl Connection {
         kept
     }
 
-    /// Gives each deploy that isn't known to go to this manager the other environments with its stack name.
+    /// Gives each environment that isn't known to go to this manager the others among `deploys` with its stack name.
     ///
     /// If staging and production are both called `shop`, the running `shop` might be either. A value that the other
     /// environment explains must then not be reported as a manual change.
@@ -165,8 +165,8 @@ fn wrong_swarm(selected: &StackDeploy, connected: &StackDeploy) -> Option<WrongS
     Some(WrongSwarm { selected: label, connected: connected.label(), option })
 }
 
-/// Marks the `chosen` deploys whose inventory may describe another swarm, because it is also the nearest one for a
-/// deploy to another context or host. For example, staging and production both find the same `nodes.yml`.
+/// Marks the `chosen` deploys whose inventory may describe another swarm, because it is the nearest one for deploys to
+/// several contexts or hosts. For example, staging and production both find the same `nodes.yml`.
 pub(super) fn mark_shared_inventories(chosen: &mut [StackDeploy], others: &[StackDeploy]) {
     // An inventory that the user names is no guess, and with `--live` the nodes come from the swarm. A deploy without a
     // known destination says nothing about the number of swarms.

@@ -176,7 +176,7 @@ impl OldFiles {
     /// Returns a copy of this revision in which `specs` are running instead of its own. This is for a base that
     /// probably never ran in full, as when the change reverts a commit that failed CI.
     ///
-    /// The copy counts as accepted by Docker, and lacks the results that were cached for the original specs.
+    /// The copy counts as accepted by Docker. It lacks `others`, the `object_names` and the cached results.
     pub(in crate::change) fn corrected(&self, specs: Specs) -> Self {
         let own = &self.stack;
         let stack = OldStack {

@@ -24,8 +24,8 @@ impl<'w> ServiceWriter<'w, '_> {
         &self.spec.task_template.container_spec
     }
 
-    /// Adds the command, the user and the environment of a running container to its `service` in the exported file.
-    /// Empty values are left out, and `self.variables` replaces passwords by `${NAME}` references.
+    /// Adds the entrypoint, command, user, working directory, host name and environment of a running container to its
+    /// `service` in the exported file. Unset keys are left out, and passwords become `${NAME}` references.
     pub(super) fn add_process(&mut self, service: &mut SparseMapping) {
         let container = self.container();
         service.add("entrypoint", self.variables.command(&[], &container.command));
@@ -200,8 +200,7 @@ impl<'w> ServiceWriter<'w, '_> {
     }
 }
 
-/// Returns the options that the long syntax of a mount has under its type, as in `volume: {nocopy: true}`. Unset
-/// options are left out.
+/// Returns the options that the long syntax of a mount has under its type, as in `volume: {nocopy: true}`.
 fn mount_options(mount: &Mount) -> SparseMapping {
     let mut options = SparseMapping::default();
     if let Some(bind) = &mount.bind_options {

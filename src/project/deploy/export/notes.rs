@@ -48,8 +48,8 @@ fn running_versions(service: &RunningService) -> Vec<(Option<&TaskSpec>, usize)>
 }
 
 /// Returns a comment for the exported file if the platforms of a service's image, such as `linux/amd64`, keep its tasks
-/// off some of the `nodes`. The deploy that the file recommends removes this filter. `nodes` is `None` if they are
-/// unknown.
+/// off some of the `nodes`. The deploy that the file recommends removes this filter. If `nodes` is `None`, they are
+/// unknown, and any filter gets the comment.
 pub(super) fn platform_filter(spec: &ServiceSpec, nodes: Option<&[Value]>) -> Option<String> {
     let platforms = &spec.task_template.placement.as_ref()?.platforms;
     let excluded =
@@ -91,7 +91,7 @@ pub(super) fn unknown_fields(raw: &Value, spec: &ServiceSpec) -> Option<String> 
 }
 
 /// Adds to `found` the dotted paths of the fields that the Engine's `raw` JSON has below `path`, and that are missing
-/// after it was `parsed` and serialized again. An empty field is no loss, because it means the same as an absent one.
+/// after it was `parsed` and serialized again. An empty field is assumed to mean the same as an absent one.
 fn collect_lost(raw: &Value, parsed: &Value, path: &str, found: &mut BTreeSet<String>) {
     match raw {
         Value::Object(fields) => {

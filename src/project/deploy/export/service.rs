@@ -20,7 +20,8 @@ pub(super) struct ServiceWriter<'w, 'a> {
 }
 
 impl ServiceWriter<'_, '_> {
-    /// Converts the spec of a running service to its definition in a stack file, without empty and default values.
+    /// Converts the spec of a running service to its definition in a stack file, leaving out most empty and default
+    /// values.
     pub(super) fn write(mut self) -> Item {
         let spec = self.spec;
         let mut service = SparseMapping::default();

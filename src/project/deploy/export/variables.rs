@@ -89,8 +89,8 @@ impl ExtractedVariables {
         key.clone_into(&mut self.service);
     }
 
-    /// Makes later replacements also search every value for the passwords found so far, and for the secrets in the
-    /// environment of this process. Returns whether there are any to search for.
+    /// Makes later replacements also search for the passwords found so far, and for the secrets in the environment of
+    /// this process. Returns whether there are any to search for.
     ///
     /// Passwords that could occur in other text by chance are not searched for.
     pub(super) fn start_replacing_everywhere(&mut self) -> bool {
@@ -201,8 +201,8 @@ impl ExtractedVariables {
         }
     }
 
-    /// Replaces the values from Git-ignored env files by variables in each string of `item`, so that they don't get
-    /// committed. `key` is the setting that has the item, such as `volumes`. The item must have no variables yet.
+    /// Replaces the values from Git-ignored env files by variables in each `Item::Text` of `item`, so that they don't
+    /// get committed. `key` is the setting that has the item, such as `volumes`. The item must have no variables yet.
     fn replace_ignored(&mut self, key: &str, item: &mut Item) {
         match item {
             Item::Text(escaped) => {
@@ -291,7 +291,7 @@ impl ExtractedVariables {
     /// Returns the name of the variable that replaces a `password`. Equal passwords share one.
     ///
     /// A new one gets the first free name out of the `suggestion` (`TOKEN`), the same with the service in front
-    /// (`WEB_TOKEN`), and that with a number (`WEB_TOKEN_2`).
+    /// (`WEB_TOKEN`) unless it already starts with that, and the latter with a number (`WEB_TOKEN_2`).
     fn variable(&mut self, suggestion: &str, password: &str) -> String {
         if let Some(name) = self.names.get(password) {
             return name.clone();

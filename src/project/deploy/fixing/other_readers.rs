@@ -56,7 +56,7 @@ impl OtherReaders {
         let mut reason_against = |finding: &Finding| match finding.rule {
             // This fix moves labels to `deploy.labels`, which Compose doesn't put on its containers.
             id::SERVICE_LABELS_WRONG_LEVEL => compose.map(str::to_owned),
-            // This fix can add quotes for a shell, which other readers take as a part of the value.
+            // This fix can add quotes for a shell, which other readers may take as a part of the value.
             id::ENV_LINE_MISREAD => self.harm_of_quotes(lines.get(&finding.span)?, guard, texts),
             _ => None,
         };
@@ -103,8 +103,8 @@ impl OtherReaders {
 
 impl LiteralReader {
     /// Returns `deploy` as a reader of the env file with this real `path` and `text`, if it would take quotes there as
-    /// a part of a value. That happens if its script loads the file without a shell, as Make's `include` does, or if a
-    /// service has it as an `env_file`.
+    /// a part of a value. That happens if its script keeps them when it loads the file, as Make's `include` does, or if
+    /// a service has it as an `env_file` and Compose doesn't render the stack.
     fn of(deploy: &StackDeploy, path: &Path, text: &str, guard: &FixSafetyGuard) -> Option<Self> {
         let source = &deploy.source;
         let mut loadings = source.method.loaded_env_files.files.iter();
@@ -159,7 +159,7 @@ fn compose_reason(stack: &Stack) -> Option<&'static str> {
             Some("Compose also runs this file, and gives `deploy.labels` to no container")
         }
         // No known command uses the files. They count as Swarm's if they have a key such as `deploy.replicas`, unless
-        // they also have something that only Compose accepts.
+        // Docker refuses them only for what Compose accepts.
         ComposeUse::Possible => {
             let mut deploys = stack.services.iter().filter_map(|it| it.deploy.as_deref());
             let is_for_swarm = deploys.any(has_key_for_swarm) && !rules::needs_compose(stack);

@@ -350,7 +350,7 @@ fn replaced_by_secrets<'a>(old: Version<'a>, new: Version<'a>) -> Vec<RemovedVal
 }
 
 /// Returns the text that a stack file loses if a fix removes this `variable` of `environment`. Returns `None` if it is
-/// empty or comes entirely from the deploy, as with `DB_PASSWORD: ${DB_PASSWORD}`.
+/// empty, comes from the shell, or is a single variable without a default, as with `DB_PASSWORD: ${DB_PASSWORD}`.
 ///
 /// `secret` is the new secret that replaces the variable.
 fn removed_value<'a>(

@@ -9,8 +9,8 @@ use crate::deploy::fixing::safety::{FixSafetyGuard, real_path};
 use crate::deploy::{DeployInputs, StackDeploy, full_path};
 
 impl FixSafetyGuard<'_> {
-    /// Marks the fix of a `finding` as unsafe if it renames a config whose old name another deploy depends on, for
-    /// example as an external config.
+    /// Marks the fix of a `finding` as unsafe if it renames a config whose old name another deploy mentions, and so may
+    /// depend on, for example as an external config.
     pub(super) fn mark_unsafe_rename(&self, inputs: &DeployInputs, finding: &mut Finding) {
         let Some(name) = finding.renamed_object() else { return };
         let edited = real_path(inputs.sources.get(finding.span.source).name.as_ref());

@@ -100,8 +100,8 @@ impl<'a> Review<'a> {
         }
     }
 
-    /// Removes the fixes that would move a *doubtful* password into a secret. That is one which has had another
-    /// finding, such as an unescaped `$`, so that the value in use may not be the one in the file.
+    /// Removes the fixes that would move a *doubtful* password into a secret. That is one which has had a finding about
+    /// its spelling, such as an unescaped `$`, so that the value in use may not be the one in the file.
     ///
     /// Returns the index of each such finding, with the reason.
     fn spare_doubtful_passwords(&self, analysis: &mut Analysis) -> Vec<SkippedFix> {
@@ -132,7 +132,7 @@ impl<'a> Review<'a> {
         // With `--select`, the trial's analysis lacks some rules, but a fix must not break those either.
         let fuller = self.fuller_analysis(&trial.after.texts);
         let after = Health::of(fuller.as_ref().unwrap_or(&trial.after.analysis));
-        // Some new findings are expected: with `--live`, the secret that replaces a password is always missing.
+        // Some new findings are expected, such as that the secret which replaces a password doesn't exist yet.
         let changes_secrets = external_secrets(&trial.before.analysis.stack)
             != external_secrets(&trial.after.analysis.stack);
         let is_expected = |(_, rule)| is_announced(rule, trial, changes_secrets);

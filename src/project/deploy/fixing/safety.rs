@@ -62,7 +62,7 @@ impl<'a> FixSafetyGuard<'a> {
     }
 
     /// Marks the fixes of `findings` as unsafe if they change the specs of `stack`, or of another stack that uses an
-    /// edited file. `texts` are the files to which the fixes apply.
+    /// edited file, other than by repairing a rejection. `texts` are the files to which the fixes apply.
     ///
     /// Each stack is tried with its current variables, and with other values if a fix may depend on them.
     fn compare_specs(
