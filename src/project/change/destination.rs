@@ -19,7 +19,7 @@ pub(super) fn between(old: &StackDeploy, new: &StackDeploy) -> Option<NewDestina
 
     // With `DOCKER_HOST=ssh://${HOST}`, we cannot tell whether the swarm changes.
     let has_variable = [from, to].iter().filter_map(|it| it.name()).any(|it| it.contains("${"));
-    // The move is certain if the two names cannot stand for one swarm.
+    // Assume that different names of one kind, such as two contexts, stand for different swarms.
     let names_other_swarm = from.differs_from(to);
     // Adding or removing `--context prod` is a known move, but not a certain one: the client might point to `prod`.
     let changes_default = switches_default_swarm(old, new, old_route, new_route);

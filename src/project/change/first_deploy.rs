@@ -17,7 +17,7 @@ use crate::change::old_state::OldState;
 pub fn new_services<'a>(diff: &'a Diff, old: &OldState, facts: &ChangeFacts) -> BTreeSet<&'a str> {
     // If Docker rejects the old files, the diff can show a service as created although an older version of it runs.
     let is_past_unknown = old.stack().is_some_and(|it| it.is_refused || it.is_guessed());
-    // The services of a renamed stack are all created, but they continue those under the old name.
+    // A service that a renamed stack creates may continue one that runs under the old name.
     let is_stack_renamed = facts.abandoned_stack.is_some()
         || facts
             .deploy

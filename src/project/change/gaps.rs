@@ -89,7 +89,7 @@ pub fn gaps(
 /// Returns the names of the changed variables that could not be checked, because a snapshot of the swarm has only the
 /// hashes of their old values.
 ///
-/// Only those count whose old values a rule would read: ports, data paths, Traefik's options, and addresses of other
+/// Only those count whose old values a rule might read: ports, data paths, Traefik's options, and addresses of other
 /// services. For example, `PGDATA` says where the data was, but nothing follows from the old `LOG_LEVEL`.
 pub fn hashed_settings(diff: &Diff, stack: &Stack, calls: &ServiceCalls) -> Vec<String> {
     let mut names = Vec::new();

@@ -27,7 +27,7 @@ impl RepositoryChange {
             let looks_like_stack = file.weight == GapWeight::Stack || file.has_swarm_keys;
             has_services_without_deploy && !looks_like_stack
         };
-        // The skipped files are those that the search for stacks has seen, but has not taken for one.
+        // The skipped files resemble a stack file, but belong to no stack.
         for file in project.skipped().filter(|it| project.path(&it.path).starts_with(directory)) {
             let path = relativize_path(project.path(&file.path));
             let name = path.display().to_string();
@@ -36,7 +36,7 @@ impl RepositoryChange {
                 may_clear_unchecked && seems_local(&file)
             } else if self.edits(&path) {
                 // A sample, or a file that is named for development, needs no mention. So apart from a twin, a file is
-                // only listed if it was skipped for its content.
+                // only listed if it was skipped for having too few Swarm features.
                 let lacks_swarm_features = file.reason == Reason::NoSign;
                 file.is_local_twin || (lacks_swarm_features && seems_local(&file))
             } else {

@@ -47,8 +47,8 @@ pub(super) fn untracked_files(
         checkout.is_in_git(file) || links_to_tracked_file()
     });
 
-    // A stack on the disk without any tracked file is a local draft, so nothing was forgotten. One that was found in
-    // Git's tree belongs to the commit in any case.
+    // Assume that a stack on the disk without any tracked file is a local draft, so nothing was forgotten. One that was
+    // found in Git's tree belongs to the commit in any case.
     let is_part_of_commit = !tracked.is_empty() || checkout.tree_of(root).is_some();
     if !is_part_of_commit {
         return Vec::new();
@@ -357,8 +357,9 @@ fn is_optional_for(deploy: &StackDeploy, file: &Path, checkout: &Checkout) -> bo
     }
 
     let name = file.file_name().unwrap_or_default().to_string_lossy();
-    // Look for a test such as `[ -f .env ]` in each file that the deploy runs or sources. `run` identifies the script,
-    // CI job or Make target that starts the deploy, and its first word is a path.
+    // Look for a test such as `[ -f .env ]` in the files that start the deploy, the one with its command, and those
+    // that it sources. `run` identifies the script, CI job or Make target that starts the deploy, and begins with a
+    // path.
     let callers = deploy.source.routes.iter().filter_map(|it| it.run.split(' ').next());
     let sourced_files = method.loaded_env_files.files.iter().map(|it| it.path.as_str());
     callers.chain(deploy.script()).chain(sourced_files).any(|script| {

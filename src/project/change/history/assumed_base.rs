@@ -60,12 +60,12 @@ impl AssumedBase {
         let history = old.edited_history()?;
         let diff = outcome.diff.as_ref()?;
         let findings = &outcome.report.findings;
-        // The change exactly reverts a base that Docker rejects, so the version before that one still runs.
+        // The change exactly reverts a base that Docker rejects, so an earlier version probably still runs.
         if let Some(specs) = specs_before_rejected_base(new, old, history, findings) {
             return Some(Self { warnings: Vec::new(), specs });
         }
 
-        // Docker rejects the base, and the history has no version that it accepts.
+        // Docker rejects the base, and the search of the history has found no deployable version.
         if old.fixed_rejection() == Some(&FixedRejection::WithoutHistory) {
             return Self::never_accepted(old, diff, findings);
         }

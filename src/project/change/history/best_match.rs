@@ -24,7 +24,7 @@ pub(super) struct BestMatch {
 
 impl BestMatch {
     /// Updates the search for the commit that is most like a running service with one more `commit`. `comparison` says
-    /// how the two differ. The ancestors of `HEAD` are added from the newest to the oldest.
+    /// how the two differ. After any commits that image tags name, the ancestors of `HEAD` are added newest first.
     ///
     /// If no commit matches, the differing fields of the closest one were probably changed by hand, as with
     /// `docker service scale`.
@@ -84,8 +84,8 @@ impl BestMatch {
 
         let is_unmatched = matches!(found, RunningCommit::NoCommit | RunningCommit::Unknown(_));
         let commit = match self.with_image {
-            // No single commit matches, but one has the image and another has the other fields, as after an undo that
-            // only restores an old image.
+            // No single commit matches, but one has the image and the closest ones have the other fields, as after an
+            // undo that only restores an old image.
             Some(of_image) if is_unmatched && found_fields && !self.has_exact => of_image,
             // A commit matches the running spec, but the last update changed more than other values of single variables
             // explain. A variable might still have supplied all of that, which Git cannot show.

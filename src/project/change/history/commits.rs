@@ -106,8 +106,8 @@ pub(super) fn comparable(deploy: StackDeploy, later: &DeployInputs) -> StackDepl
 }
 
 /// Returns the absolute paths of the files that say how a stack is deployed and checked: its scripts, the files that
-/// they read or source, and our settings. If a commit differs in one of them, the slow search for stacks and deploy
-/// commands has to run on that commit.
+/// they read or source, and our settings, policies, inventory and baseline. If a commit differs in one of them, the
+/// slow search for stacks and deploy commands has to run on that commit.
 pub(super) fn deploy_files(deploy: &StackDeploy) -> BTreeSet<PathBuf> {
     // A *run* is one way to start the deploy, such as `deploy.sh` or `Makefile release`.
     let of_runs = deploy

@@ -75,7 +75,8 @@ pub(super) enum ImageMatch {
 }
 
 /// Compares the running services and configs with one committed `version` of their stack, to see whether they were
-/// deployed from it. The result is keyed by their names, and is empty if Docker rejects that version.
+/// deployed from it. The result is keyed by their names, and is empty if Docker refuses the files before it changes
+/// anything.
 pub(super) fn compare(version: LoadedStack, swarm: &Cluster) -> Comparisons {
     let LoadedStack { inputs, mut sources, stack } = version;
     let stack = Mutex::new(Some(stack));

@@ -8,14 +8,14 @@ use crate::deploy::StackDeploy;
 /// Whether `variable` was already part of an image or a host name, as `TAG` is in `app:${TAG}`, when the running
 /// `services` that use it were last deployed.
 ///
-/// A report may then show its value. Without this test, a pull request could have any private value printed by making
+/// This helps decide whether a report may show its value. A pull request must not get a private value printed by making
 /// it a tag.
 pub(super) fn has_deployed(
     deploy: &StackDeploy,
     variable: &NameVariable,
     services: &[String],
 ) -> bool {
-    // If no running service uses the variable, no deploy has had it.
+    // If only new services use the variable, there is no deploy to go by.
     if services.is_empty() {
         return false;
     }

@@ -68,8 +68,8 @@ impl StackImpact {
     }
 }
 
-/// Returns a warning for each problem of an earlier commit that failed CI and is still in the files, because the next
-/// deploy would apply it. The team might have deployed that commit manually, so it is no error.
+/// Returns a warning for each problem for which a recent commit would have failed CI, and that is still in the files,
+/// because the next deploy would apply it. The team might have deployed that commit manually, so it is no error.
 fn repeated_warnings(timeline: &mut VersionTimeline) -> Vec<Finding> {
     let mut warnings = Vec::new();
     for (failure, origin) in unresolved_failures(timeline) {

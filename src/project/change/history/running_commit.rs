@@ -66,7 +66,7 @@ fn find_in_environment(
     services: &[AskedService],
 ) -> ServiceHistories {
     // If the deploy only releases new images, all that matters is whether a service runs a commit that `HEAD` lacks.
-    // The slow search is skipped if the clone has no such commit.
+    // The slow search is skipped if the clone is not shallow, and has no such commit.
     let is_newest = || HeadCommit::of_deploy(deploy).is_some_and(|it| it.contains_all_commits());
     if services.iter().all(|it| it.is_plain_release) && is_newest() {
         return ServiceHistories::new();
@@ -95,11 +95,11 @@ fn histories_without_commits(
     services: &[AskedService],
 ) -> ServiceHistories {
     let head = HeadCommit::of_deploy(deploy);
-    // The files might be outdated if this is a CI job, which can be a rerun for an old commit. Someone who edits files
-    // without Git has the newest ones.
+    // The files might be outdated if this is a CI job, which can be a rerun for an old commit. Assume that someone who
+    // edits files without Git has the newest ones.
     let is_job = ["CI", "GITHUB_WORKSPACE"].iter().any(|it| variables.contains_key(*it));
     // That doubt only remains if the job has no repository at all, and has not exported the files from the running
-    // stack. A job that runs in a repository has generated any files outside it.
+    // stack. Assume that a job that runs in a repository has generated any files outside it.
     let runs_in_repository =
         || absolute(".".as_ref()).is_ok_and(|it| is_repository(&root_of(&it, &Disk), &Disk));
     let is_job_without_repository =
@@ -141,8 +141,8 @@ impl StackSearch<'_> {
         let mut best = BestMatch::default();
         let found =
             self.by_tag(name, dates, &mut best).or_else(|| self.by_specs(name, dates, &mut best));
-        // Even if no commit matches, the checkout is outdated if the deploy undoes an update that is later than `HEAD`.
-        // That does not hold if the user's uncommitted edits are what undoes it.
+        // Even if no commit matches, the checkout counts as outdated if the deploy undoes an update that is later than
+        // `HEAD`. That does not hold if the user's uncommitted edits are what undoes it.
         let undoes_last_update = !service.restored.is_empty();
         let is_newer_by_date = found.is_none()
             && undoes_last_update

@@ -14,8 +14,8 @@ use crate::repository::disk::history::EditedLines;
 /// Matches the `texts` of running services, such as their commands, with the commits of a `deploy`, to learn which
 /// parts a report may show.
 ///
-/// Text that a commit has is made public in `private`, because readers can find it in Git. Text in the place of a
-/// commit's `${TOKEN}` is recorded as a secret in `texts`.
+/// Apart from passwords, text that a commit has is made public in `private`, because readers can find it in Git. Text
+/// in the place of a commit's `${TOKEN}` is recorded as a secret in `texts`.
 pub(super) fn add_commits(
     deploy: &StackDeploy,
     texts: &mut RunningTexts,

@@ -42,7 +42,7 @@ pub(super) fn source_of(
 
     match versions.why_incomplete() {
         None => ImageSource::Variable,
-        // The search stopped at its limit, but an older commit could only give the image if its files contained the
+        // The search stopped at its limit. Assume that an older commit only gives the image if its files contain the
         // tag.
         Some(HistoryGap::SearchCut(_)) if versions.never_had(tag_of(running)) => {
             ImageSource::Variable

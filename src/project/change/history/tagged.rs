@@ -39,7 +39,7 @@ impl TaggedCommit {
             return Vec::new();
         }
 
-        // A failure of Git is ignored here. The caller goes on to compare specs with the history, which reports it.
+        // If Git fails, no commit counts as tagged, and the caller goes on to compare specs with the history.
         let commits = commits_with_prefixes(versions.root(), &prefixes).into_iter().flatten();
         let tagged = commits.filter_map(|(label, hash)| {
             let version = versions.at(&label.id)?;
@@ -53,7 +53,7 @@ impl TaggedCommit {
             } else if is_referenced(versions.root(), &hash) {
                 RunningCommit::OtherBranch(label)
             } else {
-                // No branch or tag has the commit. It was replaced, as by `git commit --amend`, so ignore it.
+                // No branch or tag has the commit. It was probably replaced, as by `git commit --amend`, so ignore it.
                 return None;
             };
             Some(Self { commit, version, merge_base, hash, is_merged: OnceCell::new() })

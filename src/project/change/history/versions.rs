@@ -250,7 +250,6 @@ impl StackVersions {
         if end == WalkEnd::GitFailed || self.repository.has_met_failure() {
             Some(self.head.why_git_failed())
         } else if end == WalkEnd::NoVersion {
-            // No commit has the stack.
             Some(HistoryGap::OutsideGit)
         } else if end == WalkEnd::Limit || descendants.len() + other_branches.len() >= MAX_REVISIONS
         {
@@ -272,7 +271,8 @@ impl StackVersions {
     }
 
     /// Returns the version of the stack before each recent commit for whose edited lines `is_wanted` returns true. It
-    /// looks at the stack files, scripts and env files. This is much faster than reading all [`Self::ancestors`].
+    /// looks at the stack files, the env files and the [`deploy_files`]. This is much faster than reading all
+    /// [`Self::ancestors`].
     pub(super) fn before_edits(
         &self,
         is_wanted: impl Fn(&EditedLines) -> bool,

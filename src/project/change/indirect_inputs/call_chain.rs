@@ -197,8 +197,8 @@ impl ChangeReach {
     /// Returns the CI jobs or targets of `script` that refer to the file `callee`, which is a deploy script or a stack
     /// file. They might start its deploy in a way that the search for deploy commands has missed.
     ///
-    /// Skips samples, and the *runs*: the ways to start a deploy that are already known, such as `deploy.sh` or
-    /// `Makefile release`.
+    /// Skips samples, Compose commands, and the *runs*: the ways to start a deploy that are already known, such as
+    /// `deploy.sh` or `Makefile release`.
     fn calls_of(&self, script: &str, callee: &str) -> Vec<FileCall> {
         let versions = self.versions(script);
         let is_known_run = |run: &str| self.runs.contains(run);
@@ -441,8 +441,8 @@ impl ChangeReach {
             return self.files_named(name).collect();
         }
 
-        // `shop_*` does not look like a path. `*.json` would match unrelated files, so a pattern needs a letter outside
-        // its extension. `is_specific` tests that, but only strips `.yml` and `.yaml` itself.
+        // `shop_*` does not look like a path. `*.json` would match unrelated files, so a pattern needs a letter besides
+        // a final `.json` or `.sh`, or the `.yml` or `.yaml` that `is_specific` strips.
         let stem = written.trim_end_matches(".json").trim_end_matches(".sh");
         if !written.contains(['.', '/']) || !is_specific(stem) {
             return Vec::new();

@@ -24,11 +24,12 @@ struct CallSignature<'a> {
 }
 
 impl ChangeReach {
-    /// Whether the change edits or adds a call of a deploy script that the search for deploy commands could not follow,
-    /// as when `ssh manager "./up.sh shop"` in `script` becomes `ssh manager "./up.sh market"`. Both versions of the
-    /// stack then look the same, although the deploy has changed.
+    /// Whether the change edits a call of a deploy script that the search for deploy commands could not follow, as when
+    /// `ssh manager "./up.sh shop"` in `script` becomes `ssh manager "./up.sh market"`, or adds another beside it. Both
+    /// versions of the stack then look the same, although the deploy has changed.
     pub(super) fn has_changed_call(&self, script: &str) -> bool {
-        // The calls in a script that is known to start a deploy have been followed, and a sample deploys nothing.
+        // Assume that the calls in a script that is known to start a deploy have been followed, and that a sample
+        // deploys nothing.
         if self.runs.contains(script) || self.is_sample_or_unused(script) {
             return false;
         }
@@ -64,8 +65,8 @@ impl ChangeReach {
         })
     }
 
-    /// Returns the calls of deploy scripts in one version of `script`, in a form that can be compared with another
-    /// version. `outline` has the statements of that version.
+    /// Returns the unfollowed calls of deploy scripts in one version of `script`, in a form that can be compared with
+    /// another version. `outline` has the statements of that version.
     fn unfollowed_calls<'a>(
         &self,
         script: &str,

@@ -299,8 +299,8 @@ impl ChangeReach {
     fn changed_settings(&self) -> &[Arc<FileVersions>] {
         self.changed_settings.get_or_init(|| {
             let candidates = self.changed.iter().filter(|file| {
-                // The files of a known deploy are traced with that deploy. Source code and samples set no variables for
-                // one.
+                // The env files and the script of a known deploy are traced with that deploy. Assume that source code
+                // and samples set no variables for one.
                 let belongs_to_known_deploy =
                     self.env_files.contains(*file) || self.deploy_scripts.contains(*file);
                 !belongs_to_known_deploy

@@ -61,7 +61,7 @@ fn add_shell_references(text: &str, found: &mut Vec<String>) {
 /// `${{ fromJSON(matrix.size) }}`.
 fn add_expression_references(text: &str, found: &mut Vec<String>) {
     let expressions = text.split("{{").skip(1).filter_map(|it| it.split_once("}}"));
-    // Split each expression into dotted paths. Quotes and `(` are kept, to recognize literals and functions below.
+    // Split each expression into dotted paths. `'` and `(` are kept, to recognize literals and functions below.
     let paths = expressions
         .flat_map(|(inner, _)| inner.split(|it| !is_in_name(it) && !"-.'(".contains(it)));
 
@@ -70,7 +70,7 @@ fn add_expression_references(text: &str, found: &mut Vec<String>) {
         match path.split('.').collect::<Vec<_>>()[..] {
             // These are literals, such as `'live'` and `3`.
             _ if path.starts_with('\'') || !path.contains(char::is_alphabetic) => {}
-            // These values of GitHub are not set in the repository, except for `github.event.inputs.size`.
+            // These values of GitHub are not set in the repository, except for inputs: `github.event.inputs.size`.
             ["secrets" | "vars" | "github", ..] if !path.contains("inputs.") => {}
             // `steps.build.outputs.tag` depends on the step `build`, and on whatever assigns `tag`.
             ["steps", id, .., name] => found.extend([format!("steps.{id}"), name.to_owned()]),
@@ -82,7 +82,7 @@ fn add_expression_references(text: &str, found: &mut Vec<String>) {
 }
 
 /// Returns the words of a command that may be paths, with each variable replaced by `*`, so that `sites/$1.env` gives
-/// `sites/*.env`. A default such as the one in `${FILE:-live.env}` is kept.
+/// `sites/*.env`. A default with a dot, as in `${FILE:-live.env}`, is kept.
 pub(super) fn paths(text: &str) -> Vec<String> {
     /// Matches `${{ a }}`, `{{ a }}`, `${A}`, `{A}`, `$(A)` and `$A`. A `${…}` with a dot might hold a file name, and
     /// does not match.

@@ -31,7 +31,8 @@ impl ChangeReach {
     }
 
     /// Returns the first line, counted from 1, that the change breaks by giving a shell script CRLF line ends. A shell
-    /// takes the CR for part of the command. Returns `None` if the script had such a line before.
+    /// takes the CR for part of the command. Returns `None` if the script had such a line before, or if Git does not
+    /// store the CR.
     fn new_carriage_return(&self, file: &str) -> Option<usize> {
         // Only the files that a shell reads are checked: its scripts, and whatever a deploy sources, such as
         // `live.conf`.

@@ -106,7 +106,8 @@ impl Readers {
     /// script has `TAG=$version`, that is `TAG` for a definition of either variable.
     ///
     /// `audience` is what can see the definition, such as the enclosing function for a `local`, or `None` if anything
-    /// might. The result is `None` if neither the deploy nor a statement that uses `dependency` can see it.
+    /// might. The result is `None` if nothing that uses `dependency` can see it, be that the deploy or a traced
+    /// statement.
     fn input_behind(
         &self,
         dependency: &TracedDependency,
@@ -117,7 +118,7 @@ impl Readers {
             TracedDependency::Variable(name) => {
                 self.stack_variables.contains(name) && is_visible_to_deploy
             }
-            // A file or a placeholder that no traced statement uses is one that the deploy needs directly.
+            // Anything else, such as a file, counts as a direct input of the deploy if no traced statement uses it.
             _ => !self.by_dependency.contains_key(dependency),
         };
         if is_input_itself {
@@ -320,8 +321,8 @@ impl<'a> Trace<'a> {
             return true;
         }
 
-        // Application code and documents define nothing for the deploy. Such a file only matters if it is among the
-        // changed ones, because a command can run or read it, as in `python3 render.py`.
+        // Assume that application code and documents define nothing for the deploy. Changed code still matters, because
+        // a command can run or read it, as in `python3 render.py`.
         let is_application_or_document =
             is_application_file(file) || detect_script_format(file) == Some(ScriptFormat::Document);
         is_application_or_document && !reach.changed.contains(file)
@@ -516,7 +517,8 @@ impl<'a> Trace<'a> {
     }
 
     /// Returns the statements that define a dependency in `outline`, which is one version of `file`. The caller
-    /// compares them for the old and the new version. Jobs that `usage` does not include are skipped.
+    /// compares them for the old and the new version. Jobs that `usage` does not include are skipped, and so are
+    /// assignments that no known reader can see.
     ///
     /// It also follows what these statements use. For example, `TAG=$PREFIX-$(cat VERSION)` defines `TAG`, so `PREFIX`
     /// is queued to be traced too, and `VERSION` is recorded as affecting the deploy if it has changed.
