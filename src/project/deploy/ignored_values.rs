@@ -32,7 +32,8 @@ pub(super) fn of_deploy(
         values.insert(name, value);
     }
     for (name, value) in variables::in_files(&named, deploy, workspace) {
-        // A value that the stack doesn't use is not masked, because its words could also occur in our own messages.
+        // A value is masked here only if the stack mentions its name, because its words could also occur in our own
+        // messages.
         if sources.all().any(|(_, file)| file.text.contains(&name)) {
             stream::add_named_value(&value);
         }
@@ -115,8 +116,7 @@ impl fmt::Debug for IgnoredText {
 
 impl IgnoredText {
     /// Collects the values in the Git-ignored env files that these `deploys` or their services load, so that they can
-    /// be recognized in a stack that is exported from the swarm. A stack from a pipe is skipped, because it can be read
-    /// only once.
+    /// be recognized in a stack that is exported from the swarm. A stack from a pipe is skipped.
     pub fn of<'d>(
         deploys: impl IntoIterator<Item = &'d StackDeploy>,
         workspace: &Workspace,

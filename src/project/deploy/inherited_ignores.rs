@@ -60,7 +60,7 @@ impl InheritedIgnore {
 }
 
 /// Returns the parts of a stack to which an ignore comment applies, so that it can be carried over to the running
-/// stack. These are the ports, mounts and keys of services on the lines that the `directive` covers.
+/// stack. A part is a port, a mount, a service or the whole stack.
 fn covered_parts(directive: &Directive, stack: &Stack, sources: &Sources) -> Vec<StackPart> {
     let (id, lines) = (directive.span.source, &directive.lines);
     let source = sources.get(id);

@@ -201,9 +201,9 @@ impl SwarmDeploys {
         Ok(())
     }
 
-    /// Reads the inventory again into the `sources` of one stack, and returns the `known` nodes with their locations
-    /// there. Findings and ignore comments in the inventory then work as in `check`. Returns `None` without an
-    /// inventory.
+    /// Reads the inventory or the running swarm again into the `sources` of one stack, and returns the `known` nodes
+    /// with their locations there. Findings and ignore comments in the inventory then work as in `check`. Returns
+    /// `None` if the nodes are only assumed.
     fn locate_nodes(
         &self,
         known: Option<&Cluster>,
@@ -254,7 +254,7 @@ impl SwarmDeploys {
         cluster: Option<&'a Cluster>,
     ) -> DeployContext<'a> {
         let context = cluster.map_or_else(|| inputs.context(), |it| inputs.context_on(it));
-        // Only a command that reports manual changes needs the costly search of the Git history.
+        // Searching the Git history is costly, so a command such as `ports` turns it off.
         let history = context.history.filter(|_| self.needs_history);
         // The inventory is read once for the whole swarm, so the stack's own `inputs` lack the facts about it.
         let of_nodes = self.inventory.as_ref().map(DeployInputs::context);
@@ -293,7 +293,7 @@ fn lacks_only_external_objects(prepared: &PreparedDeploy, errors: &[Finding]) ->
 }
 
 /// Returns the findings that keep a plan from getting `✓`. Besides those that count against any deploy, these are the
-/// warnings about placement, updates and data, and about new tasks that might not start.
+/// warnings of the rules for which `concerns_plan` holds, and those about new tasks that might not start.
 fn status_findings<'a>(judgment: &'a DeployAnalysis) -> Vec<StatusFinding<'a>> {
     let mut status_findings = judgment.status_findings();
     // A doubt about starting doesn't matter if the deploy keeps the service's tasks, which have started already.

@@ -39,7 +39,8 @@ impl StackDeploy {
     }
 
     /// Returns this deploy with the variables of its [`Self::local_env_files`]: those that its script loads, that the
-    /// repository lacks, and that this machine has, such as a Git-ignored `.env`. Returns `None` if there are none.
+    /// repository lacks, and that may be read from this machine, such as a Git-ignored `.env`. Returns `None` if there
+    /// are none, or if no deploy script supplies variables.
     ///
     /// The values come from a *second search*, which follows the deploy script again as if those files were committed.
     pub(super) fn with_local_env_files(&self, files: &(dyn Files + Sync)) -> Option<Self> {
@@ -50,7 +51,7 @@ impl StackDeploy {
 
         let mut added = BTreeSet::new();
         let mut found: Option<(StackDefinition, DeployMethod)> = None;
-        // An env file can load another one, so search until no further file turns up.
+        // An env file can load another one, so search again while further files turn up.
         for _ in 0..MAX_CHAIN {
             let method = found.as_ref().map_or(&self.source.method, |(_, method)| method);
             // The second search lists few files, so it can also miss a committed one that an ignored one loads.
@@ -81,10 +82,10 @@ impl StackDeploy {
         Some(deploy)
     }
 
-    /// If the deploy loads an env file whose path is unknown, as with `set -a; . "$1"`, marks the variables of the
-    /// stack `files` as set at deploy time. Those without a value here then count as unknown.
+    /// In a comparison with a swarm, marks the variables of the stack `files` as set at deploy time if the deploy loads
+    /// an env file whose path is unknown, as with `set -a; . "$1"`. Those without a value here then count as unknown.
     ///
-    /// A comparison with a swarm would otherwise announce their defaults as changes.
+    /// The comparison would otherwise announce their defaults as changes.
     pub(super) fn with_unknown_env_file(
         &self,
         environment: Environment,
@@ -95,7 +96,7 @@ impl StackDeploy {
             || self.options.absent_env_files == AbsentEnvFiles::ReadIfIgnored;
         let loadings = &self.source.method.loaded_env_files.sequence.0;
         let loads_unknown_file = loadings.contains(&EnvLoading::UnknownFile);
-        // The unknown file doesn't matter if the user supplies the values, in this shell or with `--env-file`.
+        // In strict mode, for `diff --script`, or with a named env file, assume that the user supplies the values.
         let has_values = self.options.strict
             || self.options.has_only_given_variables
             || !self.source.env_files.is_empty();
@@ -140,7 +141,7 @@ impl StackDeploy {
     fn with_variables_of(&self, stack: StackDefinition, mut method: DeployMethod) -> Self {
         // Decide whether the deploy may still set variables whose names we don't know.
         let has_other_variables = match self.options.absent_env_files {
-            // Every env file has been read, which leaves only sources such as a secrets manager.
+            // This machine's env files count as the real ones, which leaves sources such as a secrets manager.
             AbsentEnvFiles::Read => {
                 method.loaded_env_files.sequence.has_unknown_source(stack.given.others)
             }

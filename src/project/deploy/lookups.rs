@@ -35,7 +35,7 @@ impl ImageLookups {
 /// Turns on the image lookups for deploys that read these `files`. `option` is the value of `--images`, which overrides
 /// the setting `images`, and `manager` is the running swarm with its state.
 ///
-/// Registries are contacted only if the user asks for that. A manager is asked unless the user turns lookups off.
+/// We contact registries only if the user asks for that. A `manager` is asked unless the user turns lookups off.
 pub fn enable(
     deploys: &mut [StackDeploy],
     files: &SharedFileSource,

@@ -153,7 +153,7 @@ impl StackDeploy {
     ///
     /// 1. `nodes` in the stack's own entry of the settings, which can also say that it has no inventory.
     /// 2. The general setting `nodes`.
-    /// 3. A file that is named after the stack's environment, such as `nodes.staging.yml`.
+    /// 3. A file named after the stack's environment, such as `nodes.staging.yml`, unless a `nodes.yml` is nearer.
     /// 4. The inventory that is nearest to `directory`.
     pub fn find_nodes(
         &mut self,

@@ -149,7 +149,7 @@ impl DeploySource {
     /// Whether both deploys read the same paths, with the same variables and in the same way. The content of the files
     /// is not compared.
     fn has_same_inputs(&self, new: &Self) -> bool {
-        // Ignore the facts about the stack's name and about other files of the repository, which are not inputs.
+        // These facts about the stack's name and about other files of the repository don't count as inputs here.
         let unknown = |it: &Self| UnknownDeployInputs {
             candidates: None,
             name: false,

@@ -105,8 +105,8 @@ impl ShellComparison<'_> {
             mismatches.push((ShellMismatch::MissingFile(path), unset.clone()));
         }
         // The remaining signs are a value that differs from the script's, and an unset variable with a source that we
-        // cannot read, such as a secrets manager. They don't count if the command is `diff --script` itself, because
-        // they can occur in its real shell too: a later line can override a value, and a source can omit a variable.
+        // cannot read, such as a secrets manager. Both can occur in the real shell too, so they don't count if the
+        // command is `diff --script` itself.
         if !command.writes_script {
             mismatches.push((ShellMismatch::OtherValues, self.with_other_values(command)));
             if sequence.has_unknown_source(command.exported.others) {
@@ -141,7 +141,8 @@ impl ShellComparison<'_> {
                 continue;
             }
             let Some(text) = self.text(&file.path) else { continue };
-            // Unless the script exports the whole file, as with `set -a`, only lines with `export` reach Docker.
+            // Unless the script exports the whole file, as with `set -a`, only lines with `export` are taken to reach
+            // Docker.
             let has_export =
                 |start: usize| text[..start].trim_end_matches([' ', '\t']).ends_with("export");
             // An indented line is probably inside a condition.

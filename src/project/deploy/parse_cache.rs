@@ -206,8 +206,8 @@ impl StackDeploy {
             (Some(own), Some(other)) => Arc::ptr_eq(own, other) || own.is_same_as(other),
             (own, other) => own.is_none() && other.is_none(),
         };
-        // `has_same_inputs` ignores `candidates`, the other files that may complete a guessed stack. Loading consults
-        // them, so it matters whether there are any.
+        // `has_same_inputs` ignores `candidates`, the other files that may supply what the stack lacks. Loading
+        // consults them, so it matters whether there are any.
         let has_same_source = || {
             self.has_same_inputs(other)
                 && self.source.unknown.candidates.is_some()

@@ -12,7 +12,7 @@ use crate::repository::disk::path_for_display;
 /// Fails if one of the stack `files` exceeds a limit of our YAML parser, as with too many values or aliases. Docker
 /// might accept such a file, so it is reported as an unreadable input and not as a finding.
 pub(super) fn check(files: &[SourceId], sources: &Sources) -> Result<(), InputError> {
-    /// Caches the result for up to 4 MiB of text. The test can require parsing the file, and a comparison reads the
+    /// Caches the results for about 4 MiB of text. The test can require parsing the file, and a comparison can read the
     /// same file many times.
     static EXCESSES: Memo<Option<String>> = Memo::with_limit(4 << 20);
 

@@ -273,7 +273,7 @@ impl StackDeploy {
     }
 
     /// Reads the nodes of this deploy, from the running swarm or else from a file, and adds the texts that describe
-    /// them to the sources. Returns `None` if there is neither.
+    /// them to the sources. Returns `None` if there is neither, or if an editor cannot read the file.
     pub(super) fn read_nodes(
         &mut self,
         workspace: &Workspace,
@@ -355,8 +355,8 @@ impl StackDeploy {
         shared_paths
     }
 
-    /// Saves the inventory file in `replaced_inventory`, before a running swarm or a snapshot takes its place. Docker
-    /// does not report keys such as `zone` and `shared-paths`, so they still have to come from the file.
+    /// Saves the inventory file in `replaced_inventory` if it is still needed after a running swarm or a snapshot takes
+    /// its place. Docker does not report keys such as `zone` and `shared-paths`, so they have to come from the file.
     pub fn keep_inventory(&mut self, workspace: &Workspace) {
         // The user has chosen the nodes, so the report need not warn that they may be those of another swarm.
         self.swarm.inventory_choice = InventoryChoice::Deliberate;

@@ -170,8 +170,9 @@ pub(super) fn join_swarm(
         deploy.entry(member, strongest_evidence)
     });
 
-    // *Links* say which services call which, and so what else fails with a service. Only the setting `survive` needs
-    // them. The swarm does not show those in config files, so they are read from the files of the other running stacks.
+    // *Links* say which services call which, and so what else fails with a service. A check needs them only for the
+    // setting `survive`. The swarm does not show those in config files, so they are read from the files of the other
+    // running stacks.
     let running_links = if chosen.options.levels.policy().survive.is_empty() {
         Vec::new()
     } else {
@@ -205,7 +206,7 @@ pub fn proposed_nodes(deploys: &[StackDeploy], workspace: &Workspace) -> Assumed
 }
 
 /// Parses the stack of each deploy, and pairs it with what its repository shows about the nodes, such as that there is
-/// a second one. Skips the stacks that cannot be read, and those from a pipe, which can be read only once.
+/// a second one. Skips the stacks that cannot be read, and those from a pipe.
 fn load_with_signs<'a>(
     deploys: impl IntoIterator<Item = &'a StackDeploy>,
     workspace: &Workspace,

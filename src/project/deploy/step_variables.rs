@@ -40,8 +40,8 @@ pub(super) struct VariableUsage {
 }
 
 impl DeployInputs {
-    /// Sorts the variables of a `stack` by where their values come from, so that the release script that
-    /// `diff --script` writes can set or require each. `keys` are the services that this script deploys.
+    /// Sorts the variables of a `stack` by where their values come from, so that the steps of a release, as in the
+    /// script that `diff --script` writes, can set or require them. `keys` are the services that these steps deploy.
     pub fn step_variables(&self, stack: &Stack, keys: &BTreeSet<&str>) -> StepVariables {
         let shell = variables::of_process();
         let mut listed = self.deploy.source.listed_variables.clone();

@@ -37,7 +37,7 @@ pub enum SuppliedInput {
 
 impl SuppliedInput {
     /// Returns the kind of input with which the real deploy might resolve an error or a warning, such as a variable for
-    /// `${TAG}` that only CI sets. Returns `None` for a typo, which no input would correct.
+    /// `${TAG}` that only CI sets. Returns `None` if no input is expected to help, as with a typo.
     pub fn that_resolves(finding: &Finding, sources: &Sources) -> Option<Self> {
         let rule = finding.rule;
         if finding.severity < Severity::Warning {
@@ -88,8 +88,8 @@ impl SuppliedInput {
             _ if matches!(source.origin, Some(Origin::Settings { .. })) => {
                 deploy.command_for_entry().arguments(name)
             }
-            // A single file may be an override, whose base then comes first in the command. That doesn't apply to a
-            // file with placeholders, which cannot be parsed, and only seems to lack images.
+            // A single file may be an override, whose base then comes first in the command. No base is sought for a
+            // file with placeholders, which may fail to parse, and then only seem to lack images.
             [file] if self != Self::Placeholder => {
                 let known = if self == Self::StackFile {
                     Completeness::LacksPart
@@ -141,8 +141,8 @@ impl StackDeploy {
     }
 }
 
-/// Returns patterns for the setting `placeholders` that cover the template syntax on the line of an error, such as
-/// `{{ tag }}` or `<%...%>`. They are as narrow as possible, and empty if the line has no such syntax.
+/// Returns narrow patterns for the setting `placeholders` that cover the template syntax on the line of an error, such
+/// as `{{ tag }}` or `<%...%>`, or else a bare word where a number belongs.
 pub fn placeholder_patterns(finding: &Finding, sources: &Sources) -> Vec<String> {
     // A rule about what Docker refuses counts at any severity, since a doubt can have lowered its error.
     if finding.severity < Severity::Error && !rules::is_refusal(finding.rule, Severity::Error) {

@@ -57,8 +57,8 @@ impl ParsedNodes {
             // What the swarm has reported, such as its leader, stays. The other facts come from the file.
             let reported = cluster.facts.reported;
             cluster.facts = InventoryFacts { reported, ..listed.cluster.facts.clone() };
-            // Keep the problems about text that was not understood, since a misspelled `firewall` would silently turn a
-            // check off. The others, such as those about tasks, concern data that the swarm replaces.
+            // Keep only the problems about text that was not understood, since a misspelled `firewall` would silently
+            // turn a check off. Those about a task's node, for example, concern data that the swarm replaces.
             let mistakes = listed.problems.into_iter().filter(|it| it.kind.loses_value());
             Self {
                 cluster: Arc::new(cluster),

@@ -89,7 +89,7 @@ pub(super) fn of_deploy(
     });
     let environment =
         environment.with_script(deploy_script(deploy)).with_joined_texts(joined_texts);
-    // Placeholders in env files, and values that are not valid UTF-8, become unknown values.
+    // Values that the deploy fills into env files, and those that are not valid UTF-8, become unknown.
     let environment = with_env_placeholders(environment, deploy, workspace)?;
     Ok((without_replaced_bytes(environment), unread_lines))
 }
@@ -181,8 +181,8 @@ pub(super) fn with_templates(
     deploy: &StackDeploy,
     files: &Sources,
 ) -> Environment {
-    // `variables` is set for a stack that the search of the repository has found, and that search has already recorded
-    // its placeholders. It need not have done so for a stack that only the settings list.
+    // If `variables` is set, assume that the search of the repository has found the stack, and has already recorded its
+    // placeholders. It need not have done so for a stack that only the settings list.
     if environment.unknown().variables && !deploy.is_only_listed() {
         return environment;
     }
@@ -340,7 +340,7 @@ impl DeployInputs {
         let text = text(path, self.tree())
             .inspect_err(|error| error.log("values are not traced to an env file"))
             .unwrap_or_default();
-        // Compose reads env files with its own syntax. Otherwise, a shell reads them.
+        // Compose reads env files with its own syntax. Otherwise, assume that a shell reads them.
         let is_of_compose = self.deploy.source.method.is_rendered_by_compose();
         let parsed =
             if is_of_compose { env_file::parse(&text) } else { shell_file::as_meant(&text) };
@@ -383,7 +383,7 @@ impl VariableOrigins for DeployInputs {
         }
         // A value that the script sets itself, as in `export TAG=1.4`, overrides the files that it loads.
         locations.retain(|name, _| !deploy.source.method.variables.contains_key(name));
-        // The files that the user names, as with `--env-file`, override the script.
+        // The files that the user names, as with `--env-file`, normally override the script.
         for path in &deploy.source.env_files {
             locations.extend(self.assignments_in(path));
         }

@@ -39,7 +39,7 @@ pub(super) fn of_kept_node(name: &str) -> String {
     )
 }
 
-/// Returns one line for each node that an update of the inventory removes (`-`), edits (`~`) or adds (`+`).
+/// Describes each node that an update of the inventory removes (`-`), edits (`~`) or adds (`+`).
 fn of_nodes(before: &Comparison, after: &Comparison) -> Vec<String> {
     let mut lines = Vec::new();
     for (index, node) in before.file.nodes.iter().enumerate() {
@@ -120,7 +120,7 @@ fn edits(prefix: &str, old: &Node, new: &Node) -> Vec<String> {
     found
 }
 
-/// Formats the `value` of a `key` in the inventory on one line, with `***` in place of anything that may be a secret.
+/// Formats the `value` of a `key` in the inventory on one line, with `***` in place of what looks like a secret.
 fn shown(key: &str, value: &Node) -> String {
     let has_secret = |value| {
         !secret::in_deployed(&Text { name: Some(key), value, context: Context::Label }).is_empty()

@@ -129,7 +129,7 @@ impl<'a> Editor<'a> {
                 return Err(refusal(at));
             }
 
-            // The edit also deletes the comments above the entry, so put back those that have a line to themselves.
+            // The edit can also delete the comments above the entry, so put back those that have a line to themselves.
             let above = self.document.comments.iter().map(|it| it.span);
             for comment in above.filter(|it| span.contains(*it) && it.end() <= start) {
                 let line_start = self.text[..comment.start()].rfind('\n').map_or(0, |it| it + 1);

@@ -220,8 +220,8 @@ pub fn update(
     if !text.ends_with('\n') {
         text.push_str(if text.contains("\r\n") { "\r\n" } else { "\n" });
     }
-    // One edit can require another, as when a node inherits from an anchor, so repeat until nothing differs. If that
-    // never happens, the edits undo each other.
+    // One edit can require another, as when a node inherits from an anchor, so repeat until no edit is left. After
+    // `MAX_ROUNDS`, assume that the edits undo each other.
     for _ in 0..MAX_ROUNDS {
         let current = Comparison::of(&text, &live);
         let Some(edited) = edit_once(&text, &current)? else {

@@ -19,7 +19,8 @@ pub struct StackReads {
 }
 
 impl StackReads {
-    /// Loads and prepares a stack as a check does, and records which files that accesses. No findings are computed.
+    /// Loads and prepares a stack, runs the rules that read files, and records which files that accesses. No findings
+    /// are kept.
     ///
     /// The parse cache of the `workspace` must not have the stack yet, or the reads that loading makes would be missed.
     pub fn of(deploy: &StackDeploy, workspace: &Workspace) -> Self {

@@ -49,7 +49,7 @@ pub(super) fn list_once(stacks: &mut [StackReport]) -> Vec<(Position, Position)>
         // When two revisions are compared, these are the copies that the change has introduced.
         let added = group.iter().filter(|it| stacks[it.stack].findings[it.finding].is_new());
         let is_new = added.clone().next().is_some();
-        // A change adds a conflict to only one side, but it concerns both, so no stack is singled out.
+        // A conflict concerns all its sides, even if it is new in only one, so no stack is singled out.
         let added = added.filter(|_| is_about_one_file);
         let labels_where_added = added.map(|it| stacks[it.stack].label.clone()).collect();
 

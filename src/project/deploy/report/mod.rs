@@ -72,7 +72,8 @@ impl StacksToCheck {
             return report;
         }
 
-        // Tell each stack about the others on its swarm, as for port conflicts. The stacks that this parses are reused.
+        // Tell each stack about the others on its swarm, as for port conflicts. The chosen stacks that this has parsed
+        // are reused.
         let mut loaded = neighbors::link(&mut self.chosen, &self.others, &self.workspace);
         let jobs = wanted.into_iter().map(|at| (at, loaded.remove(&at))).collect();
         let parts =

@@ -52,8 +52,8 @@ fn hide_comments(settings: SourceId, sources: &Sources) {
     stream::add_located(sources, &hidden);
 }
 
-/// Returns the `min-available` entries in the settings of the `chosen` stacks that match no service, neither of those
-/// stacks nor of the `others` in the repository.
+/// Returns the `min-available` entries in the settings of the `chosen` stacks that are known to match no service,
+/// neither of those stacks nor of the `others` in the repository.
 pub fn unmatched<'a>(
     chosen: &'a [StackDeploy],
     others: &[StackDeploy],
@@ -89,8 +89,8 @@ pub fn unmatched<'a>(
 /// Returns the names that a `min-available` entry can match: the keys and full names of a stack's services, such as
 /// `web` and `shop_web`, and the services that its inventory lists. Returns `None` if there might be more.
 fn service_names(deploy: &StackDeploy, workspace: &Workspace) -> Option<BTreeSet<String>> {
-    // A file from a pipe cannot be read again. A stack without an `origin` was named by the user instead of found by
-    // searching the repository, so other stacks may be unknown.
+    // A stack from a pipe is not read again. One without an `origin` was not found by searching the repository, so
+    // other stacks may be unknown.
     if !deploy.is_repeatable() || deploy.source.origin.is_none() {
         return None;
     }
