@@ -109,7 +109,7 @@ impl Transport for EngineStream {
     fn await_input(&mut self, timeout: NextTimeout) -> Result<bool, ureq::Error> {
         if self.unread.is_empty() {
             let chunk = inside(&mut self.connection).read(deadline(timeout));
-            // An empty chunk is the end of the stream. Any error other than a timeout counts as that too.
+            // An empty chunk is the end of the stream. Before the response begins, any error but a timeout is too.
             let is_closed = chunk.as_ref().map_or_else(|it| !is_timeout(it), Vec::is_empty);
             // An end before the first byte of the response gets its own error, so that the caller can retry, or show
             // what the Docker CLI has printed.

@@ -36,8 +36,8 @@ impl ManagerLookups {
         }
     }
 
-    /// Asks the manager about each image that the deploy would look up, given its `--resolve-image`. Returns the
-    /// answers by image name.
+    /// Asks the manager about the images that the deploy would look up, given its `--resolve-image`. Returns the
+    /// answers by image name. Names that are confidential or partly unknown are left out.
     pub(super) fn ask(&self, request: ImageLookupRequest) -> BTreeMap<String, ImageFacts> {
         let services = request.stack.services.iter();
         let selected =
@@ -51,7 +51,7 @@ impl ManagerLookups {
         let results = if sends_login { &self.with_login } else { &self.without_login };
         let workers = ImageResolver::max_connections(&self.target);
         results.get(names, workers, request.quiet, |resolver: &mut Option<ImageResolver>, name| {
-            // The closure runs for each image that is not cached. A worker thread connects on first use.
+            // The closure only runs for images that are not cached. A worker thread connects on first use.
             if resolver.is_none() {
                 *resolver = ImageResolver::open(&self.target).ok();
             }

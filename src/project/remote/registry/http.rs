@@ -300,7 +300,7 @@ fn failure(error: &ureq::Error) -> RegistryError {
         Error::Timeout(_) => RegistryError::Timeout,
         Error::Rustls(error) => tls(error),
         Error::Tls(_) => RegistryError::Tls,
-        // rustls wraps a failed handshake in an I/O error. Any other I/O error is one of the network.
+        // rustls wraps a failed handshake in an I/O error. Any other I/O error counts as one of the network.
         Error::Io(error) => {
             error.get_ref().and_then(|it| it.downcast_ref()).map_or(RegistryError::Unreachable, tls)
         }

@@ -221,7 +221,7 @@ impl<'a> ImageRepository<'a> {
             response = transport.send(response.url, request)?;
         }
         match response.status {
-            // The caller would take these for a private image, but another host's refusal doesn't show that.
+            // The caller could take these for a private image, but another host's refusal doesn't show that.
             status @ (401 | 403) => Err(RegistryError::Status(status)),
             _ => Ok(response),
         }

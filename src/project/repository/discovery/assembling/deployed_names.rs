@@ -24,8 +24,8 @@ impl DeployedNames {
             return Self::default();
         }
 
-        // With `docker stack deploy -c stack.yml "$NAME"`, that file can run under any name. So no name of a stack with
-        // that file counts as fixed.
+        // With `docker stack deploy -c stack.yml "$NAME"`, that file can run under any name. So a stack with that file
+        // adds no name to `fixed`.
         let variable = deployed().filter(|(_, stack_facts)| {
             stack_facts.routes.iter().any(|route| route.has_variable_name)
         });

@@ -131,7 +131,7 @@ impl Inventories {
     }
 
     /// Searches `folder` and its ancestors for an inventory that is named after an `environment`, such as
-    /// `nodes.staging.yml`. Returns `None` if there is none, or if a plain `nodes.yml` is nearer.
+    /// `nodes.staging.yml`. Returns `None` if there is none, or if a usable `nodes.yml` is nearer.
     pub(crate) fn of_environment(
         &mut self,
         environment: &DeployEnvironment,
@@ -229,7 +229,7 @@ fn has_node_table(path: &Path, files: &dyn Files) -> bool {
 }
 
 /// Like [`classify`], decides whether a file is an inventory of nodes, but for one that the user passes where stack
-/// files are expected. Returns `None` if it may be a stack file.
+/// files are expected. Returns `None` if it is left to be read as a stack file.
 fn among_stacks(path: &Path, files: &dyn Files) -> Nearest {
     let bytes = files.read(path).ok()?;
     let has_key =
@@ -266,7 +266,7 @@ fn classify(path: PathBuf, files: &dyn Files) -> Nearest {
         }
     };
     // A wrong encoding does not make it the file of another program, so decode it leniently, and drop the NUL bytes of
-    // UTF-16. Reading the inventory reports that mistake.
+    // UTF-16 without a byte order mark. Reading the inventory reports that mistake.
     let mut text = decode_lossy(&bytes).replace('\0', "");
 
     // The saved output of `docker node ls` is an inventory too.

@@ -11,8 +11,8 @@ use crate::repository::discovery::base::stack_definition::StackDefinition;
 /// The env files, configs and secrets that each stack file names, as they are written.
 pub(crate) type NamedFiles = FxHashMap<String, Vec<String>>;
 
-/// Sets `is_reused` in the `facts` of each of the `stacks` that shares a file with a stack of another name, so that no
-/// advice puts one stack's name into that file.
+/// Sets `is_reused` in the `facts` of each of the `stacks` that shares a file with a stack of another name, so that
+/// advice can avoid putting one stack's name into that file.
 ///
 /// Besides the stack files, this covers the env files, configs and secrets that are `named` in them.
 pub(crate) fn record(named: &NamedFiles, stacks: &[StackDefinition], facts: &mut [DeployFacts]) {

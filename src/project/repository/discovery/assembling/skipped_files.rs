@@ -39,7 +39,8 @@ impl Project {
             let is_local_twin = self.local_twins.contains(path);
             let is_ruled_out = *reason == Reason::Excluded || is_local_twin;
             let has_swarm_keys = !is_ruled_out && self.with_swarm_keys.contains(path);
-            // A file matters if a deploy might use it, or if it has Swarm's keys and nothing else is checked.
+            // Unless it is ruled out, a file matters if a deploy might use it, or if it has Swarm's keys and the
+            // repository has no stack.
             let weight = match self.possibly_deployed.get(path) {
                 Some(weight) if !is_ruled_out => *weight,
                 _ if has_swarm_keys && has_no_stack => GapWeight::Usual,

@@ -48,8 +48,7 @@ fn last_slash(path: &str) -> Option<usize> {
 
 /// Resolves `path` against `folder`, removing `.`, empty components and `..` if possible.
 pub(crate) fn join(folder: &str, path: &str) -> String {
-    // A path that starts with `/` or `~` doesn't depend on `folder`. `~~` is no home directory, but the sign of some
-    // tools for the root of a project.
+    // A path that starts with `/` or `~` doesn't depend on `folder`, but `~~` is no home directory.
     let start = if path.starts_with(['/', '~']) && !path.starts_with("~~") { "" } else { folder };
     let leading = if start.is_empty() { path } else { start };
     // `ROOT`, which is `//`, stands for the root of the repository, so the result is then relative to that.

@@ -16,8 +16,8 @@ pub(crate) enum HostCondition {
 }
 
 impl HostCondition {
-    /// Reads the `when` condition of an Ansible task. Returns `None` if it doesn't certainly limit the task to one host
-    /// or to one group.
+    /// Reads the `when` condition of an Ansible task. Returns `None` unless it has one of the usual forms that limit
+    /// the task to one host or to one group.
     pub(crate) fn read(condition: &str) -> Option<Self> {
         static FORMS: LazyLock<Option<[Regex; 2]>> = LazyLock::new(|| {
             let host = "(?:inventory_hostname|ansible_hostname)";

@@ -235,8 +235,8 @@ pub fn is_retired(file: &str) -> bool {
 /// Whether the path of a file says that it is for development, a test, an example or a copy.
 ///
 /// A word must be the whole name of a directory, or end the name of the file, as in `shop.dev.yml`. Elsewhere it is
-/// often a part of a product's name, as in `local-ai.yml` or `speed-test/stack.yml`. Only a word for a test or an
-/// example can also start the file's name, as in `test-shop.yml`.
+/// often a part of a product's name, as in `local-ai.yml` or `speed-test/stack.yml`. A word for a test or an example
+/// can also start the file's name, as in `test-shop.yml`. Whatever [`is_retired`] accepts counts too.
 pub fn is_spare(file: &str) -> bool {
     let is_test_or_example = |word: &String| {
         matches!(word.as_str(), "test" | "tests" | "testing" | "examples" | "samples" | "fixtures")
@@ -279,7 +279,7 @@ fn without_fillers(mut words: Vec<String>) -> Vec<String> {
     words
 }
 
-/// Whether the path of a script shows that it is a test, whose commands deploy nothing for real.
+/// Whether the path of a script shows that it is a test, whose commands are assumed to deploy nothing for real.
 pub(crate) fn is_test(file: &str) -> bool {
     let name = path::name(file).to_ascii_lowercase();
     let is_named = split_lowercase_words(&name)

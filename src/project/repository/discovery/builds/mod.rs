@@ -143,8 +143,8 @@ impl BuildFacts {
             } else if let Some(run) = run
                 && !image.contains('*')
             {
-                // Unless another command pushes it, only the machine that builds has this image. A name with a `*`,
-                // which is an unknown part, is left out, because `local` is only for fixed tags.
+                // Unless another command pushes it, this image does not reach a registry. A name with a `*`, which is
+                // an unknown part, is left out, because `local` is only for fixed tags.
                 add(&mut self.local, (run.to_owned(), image.clone()));
             }
             add(

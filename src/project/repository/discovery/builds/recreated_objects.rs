@@ -78,8 +78,8 @@ pub(super) fn before(deploy: &DeployRoute, commands: &[ObjectCommand]) -> Vec<Re
             | ObjectAction::CreateNetworkVolume(_) => {}
             ObjectAction::Release(services) => released.extend_from_slice(services),
             ObjectAction::Remove { object, name, location } => {
-                // Docker refuses to remove an object that is in use, so note how many services have been removed or
-                // detached so far. With `run` in the key, only a creation in the same script run or CI job matches.
+                // Docker refuses to remove an object that is in use, so note how much of `released` precedes the
+                // removal. With `run` in the key, only a creation in the same script run or CI job matches.
                 removals.insert((run, object, name), (location, released.len()));
             }
             ObjectAction::Create { object, name, files } => {

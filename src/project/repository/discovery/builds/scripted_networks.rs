@@ -26,7 +26,7 @@ fn before_route<'a>(
     commands: &'a [ObjectCommand],
 ) -> BTreeMap<&'a str, ScriptedNetwork> {
     let mut networks = BTreeMap::<&str, ScriptedNetwork>::new();
-    // These are the networks that some command creates for the whole swarm, and not as a local one such as a bridge.
+    // These are the networks that some command may create for the whole swarm, and not as a local one such as a bridge.
     let mut may_span_swarm = BTreeSet::new();
     for command in commands {
         match &command.action {
@@ -51,8 +51,8 @@ fn before_route<'a>(
         }
     }
 
-    // Drop a local network that is only one of the script's options. A script that can create either kind chooses a
-    // bridge only for Compose, or as a last resort.
+    // Drop a local network that is only one of the script's options. Assume that a script that can create either kind
+    // chooses a bridge only for Compose, or as a last resort.
     networks.retain(|_, it| !it.is_local || it.is_certain || !may_span_swarm.contains(&it.name));
     networks
 }

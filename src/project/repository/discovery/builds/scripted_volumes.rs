@@ -10,8 +10,8 @@ use crate::repository::discovery::shell::options;
 /// Returns the NFS and SMB volumes that the `commands` create only on the node to which a stack is deployed. `routes`
 /// are the ways in which scripts reach that deploy.
 ///
-/// A volume is left out if it is also created for another daemon or in a script of its own, because that command may be
-/// the one for the other nodes.
+/// A volume is left out if a command on none of the `routes` creates it too, as for another daemon or in another
+/// script. That command may be the one for the other nodes.
 pub(super) fn on_one_node(
     routes: &[DeployRoute],
     commands: &[ObjectCommand],
@@ -42,7 +42,7 @@ pub(super) fn changed_by(words: &[String]) -> Vec<String> {
         // Without names, `prune` or `xargs` chooses them, so any volume may be removed.
         return if names.is_empty() { vec!["*".to_owned()] } else { names };
     }
-    // Only commands such as `docker run` and `docker service create` mount volumes.
+    // Look for mounts only in commands such as `docker run` and `docker service create`.
     if !words.iter().any(|it| it == "run" || it == "create") {
         return Vec::new();
     }

@@ -39,8 +39,9 @@ pub(crate) fn of_commands(
     reachable_files(world, &roots)
 }
 
-/// Returns the files that are pulled in, with `extends` or `include`, by those `stacks` that were only recognized by
-/// their content or by a deploy command in their own comments. Such *parts* are not stacks of their own.
+/// Returns the files that are pulled in, with `extends` or `include`, by those `stacks` that are guessed or only have a
+/// deploy command in their own comments. Such *parts* are not guessed to be stacks of their own. A file with a name
+/// such as `stack.yml` is no part.
 pub(crate) fn of_guesses(
     world: &DiscoveryFiles,
     declarations: &StackDeclarations,

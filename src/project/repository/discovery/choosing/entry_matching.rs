@@ -32,7 +32,7 @@ pub(crate) fn replace_discovered(
     let listed: FxHashSet<_> = declared.iter().flat_map(|it| &it.stack.files).collect();
     left_out.retain(|it| !listed.contains(&it.path));
 
-    // A finding about two stacks is reported for the first, so sort these by their files, like discovered stacks.
+    // A finding that two stacks share is usually reported for the first, so sort these like discovered stacks.
     declared.sort_by(|one, other| one.stack.files.cmp(&other.stack.files));
     stacks.extend(declared);
 }
@@ -174,7 +174,8 @@ pub(crate) fn contradicts(tree: &Tree, entry: &DiscoveredStack, command: &Discov
 /// Copies to the `deploy` of a `[[stacks]]` entry what discovery knows about an `other` stack that shares a file with
 /// it, so that listing a stack in the settings does not lose that knowledge.
 ///
-/// For example, if a script replaces `__TAG__` in `base.yml`, that is a placeholder wherever the file is used.
+/// For example, if a script replaces `__TAG__` in `base.yml`, that is a placeholder too for an entry that has this file
+/// and no command of its own.
 fn keep_knowledge_of_files(tree: &Tree, deploy: &mut DiscoveredStack, other: &DiscoveredStack) {
     let is_guess = other.stack.from == Origin::Look;
     let has_own_command = !deploy.facts.routes.is_empty();
@@ -201,8 +202,8 @@ fn keep_knowledge_of_files(tree: &Tree, deploy: &mut DiscoveredStack, other: &Di
         own_templates.entry(file.clone()).or_insert_with(|| template.clone());
     }
 
-    // Assume that the entry's deploy sets the same variables and creates the same files as the other command.
-    // `infer_from_other_deploys` handles the commands that have exactly the entry's files.
+    // Assume that the entry's deploy creates the same files as the other command, and sets the same variables, except
+    // for those in env files. `infer_from_other_deploys` handles the commands that have exactly the entry's files.
     if !is_guess && other.stack.files != deploy.stack.files {
         unknown.is_substituted |= other.facts.unknown.is_substituted;
         unknown.files.created.extend(other.facts.unknown.files.created.iter().cloned());
@@ -284,8 +285,8 @@ fn infer_from_other_deploys<'a>(
 }
 
 /// Combines a `[[stacks]]` `entry` of the settings with the discovered deploy that it describes. The entry gives the
-/// name and the files. The `command` gives the tool, the flags and the doubts about its inputs (`unknown`), except for
-/// those that the entry resolves.
+/// name and the files. The `command` shows how they are deployed, such as the tool and the flags, and gives the doubts
+/// about its inputs (`unknown`), except for those that the entry resolves.
 fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> DiscoveredStack {
     let mut deploy = entry.clone();
     add_inputs(&mut deploy, command);
@@ -325,9 +326,9 @@ fn with_command(entry: &DiscoveredStack, command: &DiscoveredStack) -> Discovere
         entry.facts.entry.as_ref().is_some_and(|it| it.deploy.rewritten_by.is_some());
     unknown.is_undeployed &= !has_rewriter;
 
-    // Record whether adding `deployed-with` would remove all doubt about what Docker gets, so that a report can suggest
-    // it. That holds if the programs that may change the files (`steps`) are only guessed, or if there are none and a
-    // script could not be followed.
+    // Record whether adding `deployed-with` would remove the doubt that something changes the files, so that a report
+    // can suggest it. Without `rewritten-by`, that holds if the programs that may change them (`steps`) are only
+    // guessed, or if there are none and a script could not be followed.
     let is_unfollowed = unknown.deployment.as_ref().is_some_and(|it| it.script().is_some());
     let has_only_guesses =
         command.facts.has_guessed_steps || (is_unfollowed && unknown.steps.is_empty());

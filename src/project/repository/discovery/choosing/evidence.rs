@@ -160,7 +160,7 @@ fn is_same(world: &DiscoveryFiles, one: &DiscoveredStack, other: &DiscoveredStac
     let a = &one.stack;
     let b = &other.stack;
     let is_subset = |a: &[String], b: &[String]| a.iter().all(|it| b.contains(it));
-    // This is the context or the host that a command selects, if any.
+    // This is the context, the host or the CI environment of a command, if any.
     let target = |command: &DiscoveredStack| {
         let mut targets = command.facts.routes.iter().map(|it| &it.target);
         targets.find(|it| it.is_given()).cloned().unwrap_or_default()

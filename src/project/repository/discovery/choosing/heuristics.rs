@@ -180,7 +180,7 @@ pub(crate) fn is_sample(file: &str, stack_file: &StackFile, context: &Repository
             && (!stack_file.is_for_swarm || part.split(['.', '_', '-']).any(is_sample))
     };
 
-    // A directory such as `examples` has no samples if a command deploys one of its files.
+    // A directory such as `examples` in the path doesn't count if a command deploys a file beside this one.
     let is_in_sample_directory = || {
         !is_beside_deployed_stack && folder.split('/').any(|it| is_sample(&it.to_ascii_lowercase()))
     };

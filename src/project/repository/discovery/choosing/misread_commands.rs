@@ -28,8 +28,8 @@ pub(crate) struct KnownCommands<'a, 't> {
 }
 
 impl KnownCommands<'_, '_> {
-    /// Finds the deploy command for each of the `[[stacks]]` `entries` whose files no discovered stack has exactly, and
-    /// returns it as a deploy of the entry's files. The command still shows the variables and the flags.
+    /// Looks for the deploy command of each of the `[[stacks]]` `entries` that no command matches in name and files,
+    /// and returns it as a deploy of the entry's files. The command still shows the variables and the flags.
     ///
     /// For example, the entry lists `base.yml` and `prod.yml`, and `stacks` has a command of which only `base.yml` was
     /// understood. Otherwise, a command whose files were not found at all is used.
@@ -39,7 +39,7 @@ impl KnownCommands<'_, '_> {
         stacks: &[DiscoveredStack],
     ) -> Vec<DiscoveredStack> {
         let mut by_first_file: FxHashMap<&String, Vec<&DiscoveredStack>> = FxHashMap::default();
-        // `Origin::Look` is a stack that was only recognized by its content, and so has no command.
+        // `Origin::Look` is a stack that was guessed from its files, and so has no command.
         for found in stacks.iter().filter(|it| it.stack.from != Origin::Look) {
             by_first_file.entry(&found.stack.files[0]).or_default().push(found);
         }

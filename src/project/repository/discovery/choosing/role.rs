@@ -36,7 +36,7 @@ pub(crate) enum FileRole {
 }
 
 impl FileRole {
-    /// Returns what a file is for, if no command deploys it and the user has not named it.
+    /// Returns what a file is for, provided that no command deploys it.
     pub(crate) fn of_file(
         world: &DiscoveryFiles,
         file: &str,
@@ -55,12 +55,12 @@ impl FileRole {
     }
 
     /// Decides whether a checked stack is for a real swarm or for a developer's machine. One that a pipeline or a tool
-    /// deploys, or that goes to another machine, is for a real swarm whatever its name. Otherwise its paths decide.
+    /// deploys, or whose command names a target, is taken to be for a real swarm. Otherwise its paths decide.
     fn of_stack(stack: &StackDefinition, facts: &DeployFacts, has_production: bool) -> Self {
         let is_remote = |route: &DeployRoute| {
             // `run` starts with the path of the script, as in `Makefile deploy` or `deploy.py:12`.
             let script = route.run.split([' ', ':']).next().unwrap_or_default();
-            // A script in YAML is a pipeline or a playbook, except for a Taskfile, which is run like a Makefile.
+            // A script in YAML, such as a pipeline or a playbook, counts as remote. A Taskfile is run like a Makefile.
             let is_task = path::name(script).to_ascii_lowercase().starts_with("taskfile");
             route.target.is_given()
                 || (detect_script_format(script) == Some(ScriptFormat::Yaml) && !is_task)
@@ -203,7 +203,8 @@ impl NodesByEnvironment {
         context: &RepositoryContext,
     ) -> Self {
         let has_production = context.has_production;
-        // Samples, retired files and those for development say nothing about a real swarm. Nor do documents and tests.
+        // Skip what may not describe a real swarm: stack files that are samples, retired or for development, and
+        // scripts that are documents or tests.
         let stacks = world.stack_files.iter().filter(|(file, summary)| {
             let is_in_use = || !is_retired(file) || context.folders.contains(path::folder(file));
             let is_deployed = || FileRole::of_path(file, has_production) == FileRole::Deployed;

@@ -29,7 +29,7 @@ pub(crate) fn among_stacks(world: &DiscoveryFiles) -> BTreeSet<String> {
 }
 
 /// Returns the *plain* files of a `group` of siblings, those without a key that only Swarm reads, if more than half of
-/// the group have signs of Swarm. They are then taken for stacks too.
+/// the group have signs of Swarm. They then need no sign of their own to count as stacks.
 ///
 /// A *twin* is left out: a file that is the Compose version of a stack in the group, with mostly the same services.
 fn plain_members<'g>(world: &DiscoveryFiles, group: &[&'g String]) -> Vec<&'g String> {

@@ -150,7 +150,8 @@ impl StackDeclarations {
             }
 
             // The stack's variables are unknown if the commit lacks an env file, or with `discover = false`. The commit
-            // does not inherit that setting, so in both cases the entry gets `strict = false`, which has this effect.
+            // does not inherit that setting, so in both cases the entry gets `strict = false`, which has this effect
+            // outside strict mode.
             let has_unknown_variables = !env_files.iter().all(exists)
                 || self.current.iter().any(|it| it.is_complete_at(last));
             env_files.retain(exists);
@@ -167,7 +168,8 @@ impl StackDeclarations {
     }
 
     /// Returns the `[[stacks]]` entries of the settings files in `scopes`. An entry with a pattern, such as
-    /// `name = "*"` with `stacks/*.yml`, becomes one entry for each matching file.
+    /// `name = "*"` with `stacks/*.yml`, becomes one entry for each matching file that is not excluded or listed by
+    /// name.
     fn expand(&self, scopes: &[Scope], tree: &Tree) -> Vec<DiscoveredStack> {
         let written: Vec<_> = scopes.iter().flat_map(Scope::entries).collect();
         let named: FxHashSet<_> = written.iter().flat_map(|it| &it.stack.files).collect();
