@@ -42,8 +42,8 @@ fn origin_in_words(deploy: &StackDeploy) -> String {
             Some((file, line)) => format!("described in {}:{line}", file.display()),
             None => "looks like a stack".to_owned(),
         },
-        // A deploy command was found. The evidence says whether a script runs it, a document merely shows it, or it
-        // leaves in doubt that this file is deployed.
+        // A deploy command or a deploy tool's entry names the files. The evidence says whether it deploys them, is only
+        // documented, or leaves that in doubt.
         Some(Origin::Deployed { path, line }) => match deploy.source.evidence {
             DeployEvidence::Deployed => format!("deployed by {path}:{line}"),
             DeployEvidence::Described => format!("described in {path}:{line}"),

@@ -129,9 +129,9 @@ pub(crate) fn compare<T>(
     })
 }
 
-/// Computes what the reports of `diff` and the editor share about a change: the findings with their weights in the
-/// verdict, the calls between services, the edits as they were written, and the *gaps*, which could not be checked. The
-/// caller adds the order of the updates.
+/// Reviews a change for `diff` or the editor. The result has the findings with their weights in the verdict, the calls
+/// between services, and the *gaps*, which could not be checked. Outside the editor, it also has the edits as they were
+/// written. Its `order` stays empty.
 fn review<'a>(
     inputs: &'a DeployInputs,
     change: JudgedChange<'a>,

@@ -6,7 +6,7 @@ use swarm_plan_lint::rules::framework::finding::Finding;
 use crate::review::mask::masked;
 use crate::review::stack_diagnostics::StackDiagnostics;
 
-/// No message quotes a longer part of a file in full.
+/// The most bytes of a file that a message is assumed to quote in full.
 const MAX_QUOTED: usize = 200;
 
 /// What a rule states about a finding besides its texts: the service, and the place.
@@ -22,7 +22,7 @@ pub(crate) struct OwnNames {
 
 impl OwnNames {
     /// Collects what tells a finding from others of its rule: the service that it is about at `span`, and the text
-    /// there. The caller adds the `keys`.
+    /// there. The `keys` stay empty.
     ///
     /// `facts` is the finding before its secrets were masked, and `masked_service` is its service afterwards.
     pub(crate) fn of(
@@ -32,7 +32,7 @@ impl OwnNames {
         stack: &StackDiagnostics,
     ) -> Self {
         let text = stack.sources.get(span.source).text.get(span.range());
-        // The text is only looked for in messages, and they never quote a long one in full.
+        // The text only matters if a message quotes it in full, which is unlikely for a long one.
         let text = text.filter(|it| it.len() <= MAX_QUOTED).map(|it| it.trim_matches(['"', '\'']));
         // Each name that comes from `facts` still has to be masked.
         let removed_service = || facts.removed_service().map(|it| masked(stack, it));

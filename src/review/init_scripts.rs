@@ -14,13 +14,13 @@ use swarm_plan_lint::rules::shared::init_scripts::{
 };
 
 /// Returns a note for each database whose init scripts the change edits or adds in vain, by the service's name in the
-/// swarm. Images run the scripts in `/docker-entrypoint-initdb.d` only if they find no data.
+/// swarm. By default, images run the scripts in `/docker-entrypoint-initdb.d` only if they find no data.
 pub(super) fn notes(diff: &Diff, facts: &ChangeFacts) -> BTreeMap<String, String> {
     let mut notes = BTreeMap::new();
     for change in diff.changes().filter(|it| it.object == Object::Service) {
         let old = diff.running.service(&change.name).map(|it| &it.spec);
         let new = change.key.as_ref().and_then(|it| diff.specs.services.get(it));
-        // Only a service that exists before and after the deploy can find its old data.
+        // Comparing the storage takes both specs, so a new or renamed service gets no note.
         let Some((old, new)) = old.zip(new) else { continue };
 
         let edited =

@@ -24,7 +24,8 @@ pub(crate) struct MaskedFindings {
 
 /// Returns masked copies of a stack's findings, or `None` if there is nothing to mask.
 pub(crate) fn findings(stack: &StackDiagnostics) -> Option<MaskedFindings> {
-    // The `unshown` findings, such as those that a baseline accepts, are not printed, so they alone need no mask.
+    // The `unshown` findings, such as those that a baseline accepts, are not printed, so they are masked only along
+    // with others.
     if stack.diagnostics.is_empty() && stack.silenced.is_empty() {
         return None;
     }

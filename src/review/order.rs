@@ -107,7 +107,8 @@ pub(super) fn safe_order<'a>(
 
     order.shows_steps = sections.steps || shows_both;
     if wants_release || shows_both {
-        // A new error withholds the printed steps. For a script, the verdict of the command decides that instead.
+        // A new error that fails the command withholds the printed steps. For a script, the verdict of the command
+        // decides that instead.
         let error = new_error(review, options).filter(|_| !is_for_script);
         order.release = Some(match error {
             Some(reason) => Release::withheld(review.label(), reason),

@@ -237,7 +237,7 @@ impl PlannedSwarm {
         let mut unknown = BTreeMap::new();
         for member in self.accepted.iter().map(|it| &it.member) {
             for spec in member.specs.services.values() {
-                // A value counts as unknown here even if the simulation has assumed one for it.
+                // A value counts as unknown here even if the spec assumes that it equals the running one.
                 let written = member.specs.facts.of(spec).as_written();
                 let of_placement = written.filter(|it| !it.names_of_placement().is_empty());
                 unknown.extend(of_placement.map(|it| (spec.name.clone(), it.clone())));

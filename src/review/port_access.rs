@@ -79,8 +79,8 @@ fn limited_parts(row: &Row, cluster: &Cluster) -> Vec<(Ports, Option<Clients>)> 
     parts.map(|((start, limit), end)| (Ports::Of(*transport, start..=end), limit)).collect()
 }
 
-/// Returns the clients to which the `firewalls` in the inventory restrict a published `port`, or `None` if the
-/// generated firewall rules should open it to everyone.
+/// Returns the clients to which the `firewalls` in the inventory restrict a published `port`, or `None` if they give it
+/// no such limit.
 fn limit(port: &Ports, firewalls: &[&Firewall], cluster: &Cluster) -> Option<Clients> {
     let opens = |rule: &&Allow| rule.ports.iter().any(|it| it.covers(port));
     let rules: Vec<&Allow> = firewalls.iter().flat_map(|it| &it.allow).filter(opens).collect();

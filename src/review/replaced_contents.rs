@@ -147,8 +147,8 @@ impl ContentComparer<'_> {
         let key = self.declaration_of(change)?.name.value.clone();
         let path = self.path_of(change)?;
 
-        // Equal contents only prove something if the old one comes from a real swarm, or from a Git revision (which has
-        // an `impact`) that stores the file. Otherwise, both sides may have read the same file from the disk.
+        // Equal contents only prove something if the old side is a real swarm, or if it is a Git revision (which an
+        // `impact` shows) and Git tracks the file. Otherwise, both sides may have read the same file from the disk.
         let has_own_old_content = diff.running.is_real_swarm()
             || (self.old.impact().is_some() && inputs.tree().is_tracked(&path));
         // The changed lines of a secret are never shown.

@@ -12,14 +12,14 @@ use swarm_plan_lint::rules::framework::change::ChangeFacts;
 /// Returns the sentences that say how a deploy relates to what runs: that it undoes the last deploy, or that it
 /// replaces a commit of another branch.
 pub(super) fn sentences(diff: &Diff, facts: &ChangeFacts) -> Vec<String> {
-    // Overwriting a change by hand, as from `docker service update`, undoes no deploy, and has a finding of its own.
+    // Overwriting a manual change undoes no deploy, and is left to rules such as `manual-change-overwritten`.
     let deployed = facts
         .running
         .reverts
         .all()
         .filter(|(key, _)| !has_overwritten(key, diff, &facts.running.services));
     let reverts: Vec<_> = deployed.collect();
-    // A service is newer than the files, as when an old CI job runs again. That has a finding of its own too.
+    // A service is newer than the files, as when an old CI job runs again. That is left to `swarm-runs-newer-commit`.
     let is_stale = facts.running.reverts.barred().any(|(_, reason)| reason.is_stale());
     // While a database is moved, its writers are scaled to 0 for the dump. Starting them again undoes no deploy.
     let restarts_writers = !facts.restores.pending.is_empty();
@@ -31,8 +31,9 @@ pub(super) fn sentences(diff: &Diff, facts: &ChangeFacts) -> Vec<String> {
     undoes.into_iter().chain(of_branches).chain(of_unmerged_code(diff, facts)).collect()
 }
 
-/// Warns that the deploy replaces images that are named after a commit of another branch. `HEAD` has the service specs
-/// of that commit, but might lack its code. Returns one sentence for each such commit, with its services.
+/// Warns that the deploy replaces images that are named after a commit of another branch. The running specs match an
+/// ancestor of `HEAD`, but `HEAD` might lack the code in those images. Returns one sentence for each such commit, with
+/// its services.
 fn of_unmerged_code(diff: &Diff, facts: &ChangeFacts) -> Vec<String> {
     let mut by_commit: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     let image_changes =
@@ -54,8 +55,8 @@ fn of_unmerged_code(diff: &Diff, facts: &ChangeFacts) -> Vec<String> {
     sentences.collect()
 }
 
-/// Returns a sentence that says in which services a deploy undoes the last one, and when that was. `reverts` has the
-/// key of each such service. Returns `None` if there is none.
+/// Returns a sentence that says in which services a deploy undoes the last one, or some recent commits. `reverts` has
+/// the key of each such service. Returns `None` if there is none.
 fn revert_sentence(reverts: &[(&str, &Revert)]) -> Option<String> {
     let age = reverts.iter().map(|(_, it)| it.age).min()?;
     let part = if reverts.iter().all(|(_, it)| it.is_whole) { "" } else { "part of " };

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use swarm_plan_lint::behavior::traefik::route_change::RouteChange;
 use swarm_plan_lint::masking::mask::Mask;
 
-/// Returns copies of the changes to Traefik's routes, with their secrets masked.
+/// Returns copies of the changes to Traefik's routes, with the secrets in their addresses and names masked. The `route`
+/// of each stays as it is.
 pub(super) fn masked(changes: &[RouteChange], mask: &Mask) -> Vec<RouteChange> {
     let names = |all: &BTreeSet<String>| all.iter().map(|it| mask.redact(it)).collect();
     let masked = |change: &RouteChange| {

@@ -188,7 +188,7 @@ impl<'a> SwarmPlan<'a> {
     }
 
     /// Returns who notices that a service is down: its callers and its public routes. To those from the stack files, it
-    /// adds what the failure model knows about the whole swarm, including the services whose files were not read.
+    /// adds the callers that the failure model knows in the whole swarm, including services whose files were not read.
     pub(crate) fn dependents(&self) -> Dependents<'a> {
         let services = &self.plan.services;
         let mut dependents = self.connections.dependents();

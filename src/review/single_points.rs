@@ -46,7 +46,7 @@ pub(crate) fn of(planned: &SwarmPlan) -> Option<SinglePoints> {
         let Lost::Node(node) = failure.lost else { continue };
         let effect = failures.effect(plan, failure);
         let down = effect.staying_down();
-        // Nobody misses one member of a replicated store, such as `etcd1`, while most of its peers run.
+        // Assume that nobody misses one member of a replicated store, such as `etcd1`, while most of its peers run.
         let is_missed = |service: &usize| {
             (effect.stopped_proxies.contains(service) || has_clients(*service))
                 && !is_covered_by_peers(*service, &down, planned)

@@ -9,7 +9,7 @@ use swarm_plan_lint::analysis::verdict::{
 /// Decides the verdict of a command: the status that it prints, and its reason to fail, if any. `entries` are the
 /// problems that it has found, and `policy` says which of them count.
 ///
-/// The status is [`DeployStatus::Fails`] exactly if the command fails because of a problem.
+/// The status is [`DeployStatus::Fails`] exactly if the command fails because of a problem or an unreadable input.
 pub(crate) fn decide(entries: &[Entry], policy: ExitPolicy) -> Verdict {
     // A failing deploy need not fail the command. For example, `diff --new` passes if the stack already failed before.
     let (failing, passing): (Vec<_>, Vec<_>) = entries
@@ -28,7 +28,7 @@ pub(crate) fn decide(entries: &[Entry], policy: ExitPolicy) -> Verdict {
         Some(_) => DeployStatus::Fails,
     };
 
-    // The verdict still names a failing deploy that the policy lets pass, if the change affects its stack.
+    // The verdict still records the worst failing deploy that the policy lets pass, if the change affects its stack.
     let tolerated: Vec<_> = passing.into_iter().filter(|it| it.weight.is_of_change()).collect();
     Verdict::new(status, reason, worst_failure(&tolerated))
 }
@@ -95,8 +95,8 @@ fn worst_failure(entries: &[&Entry]) -> Option<DeployFailure> {
     let rank = |entry: &Entry| (entry.weight.blame(), entry.weight.effect());
     let (blame, effect) = entries.iter().map(|it| rank(it)).max()?;
 
-    // A blame below `Past` means that the change does not touch the stack. A report shows no finding of such a stack,
-    // so the verdict has to name each one that fails, whatever the effect.
+    // A blame below `Past` means that the change does not touch the stack. A report may show no finding of such a
+    // stack, so the verdict names each failing one with that blame, whatever the effect.
     let is_unchanged = blame < Blame::Past;
     let is_alike =
         |it: &&&Entry| rank(it) == (blame, effect) || (is_unchanged && it.weight.blame() == blame);

@@ -12,7 +12,7 @@ pub(super) struct Route {
 }
 
 /// Returns the public routes that `caddy-docker-proxy` makes from the labels of a service: one for each host of each
-/// site that forwards to its tasks. These labels give `example.org` with the path `/api`:
+/// directive that forwards to its tasks. These labels give `example.org` with the path `/api`:
 ///
 /// ```yaml
 /// caddy: example.org

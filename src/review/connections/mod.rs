@@ -120,8 +120,8 @@ pub(crate) struct CallingStack<'a> {
 }
 
 impl Connections {
-    /// Collects the calls of the services in the stack `own`, the calls to them from other stacks, and the public
-    /// routes that depend on them. Secrets are masked.
+    /// Collects the calls of the services in the stack `own`, the calls to them from other stacks, the public routes
+    /// that depend on them, and the `dependencies` that order their updates. The `hidden` secrets are masked.
     ///
     /// If `has_own_table` holds for another stack, the report collects its connections separately, so they are skipped.
     pub(crate) fn of(own: CallingStack, has_own_table: impl Fn(&str) -> bool) -> Self {
@@ -299,7 +299,7 @@ impl Router {
                 targets.extend(stack.services.iter().map(|it| (stack.name.as_str(), &it.service)));
             }
         } else {
-            // Otherwise, an outage here reaches the routes of other stacks only through its callers.
+            // Otherwise, assume that an outage here reaches the routes of other stacks only through its callers.
             for caller in callers {
                 targets
                     .extend(caller.find(own.stack).map(|service| (caller.stack.as_str(), service)));

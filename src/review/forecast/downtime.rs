@@ -45,8 +45,8 @@ impl Downtime {
         matches!(self, Self::Whole(_) | Self::UntilRefresh(_) | Self::UntilRestartOf(_))
     }
 
-    /// Predicts which requests an update loses from the stack files alone, so without durations. Returns `None` if no
-    /// loss is known.
+    /// Predicts which requests an update loses without simulating it, so without the length of the outage. Returns
+    /// `None` if no loss is known.
     ///
     /// `entrance` says how requests reach the service. `stops_all` is set if the update stops all tasks before it
     /// starts a new one.

@@ -175,10 +175,9 @@ impl UpdateForecast {
             UpdateEffect::Reruns(OneShot::Repeats) => "reruns whenever it exits",
             UpdateEffect::Reruns(OneShot::Scheduled) => "runs on a schedule",
             UpdateEffect::Seamless => "no downtime",
-            // `Rolling` means that some tasks always run, but a new one might get requests before it is ready. With
-            // stop-first, say how many stay up, as in `2 of 3 stay up`.
+            // With stop-first, say how many tasks stay up, as in `2 of 3 stay up`.
             UpdateEffect::Rolling if !self.starts_first => return self.tasks_that_stay(),
-            // The image may have a health check, but is not known.
+            // It is not known whether there is a health check, as when the image might have one.
             UpdateEffect::Rolling if self.has_health_check.is_none() => {
                 "no downtime if health-checked"
             }

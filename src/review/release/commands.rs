@@ -43,15 +43,15 @@ impl<'a> CommandWriter<'a> {
         let needs_host_variable = !has_option
             && has_private_host
             && script_swarm.is_some_and(|it| it.remote_host().is_some());
-        // The deploy's `sudo` is for the local socket. If this run reads the swarm through `--host` or `--context`, or
-        // a script goes to a remote one, `sudo` would lose the user's own contexts and keys.
+        // Assume that the deploy's `sudo` is for the local socket. If this run reads the swarm through `--host` or
+        // `--context`, or a script may go to a remote one, `sudo` would lose the user's own contexts and keys.
         let has_own_access = (selected.is_read && has_option)
             || script_swarm.is_some_and(SwarmSelection::may_be_remote);
         Self {
             facts,
             swarm: script_swarm.filter(|_| !needs_host_variable).unwrap_or(selected),
             sudo: if has_own_access { &[] } else { &method.sudo },
-            // A real swarm confirms a guessed name of the stack.
+            // With a real swarm, assume that a guessed name of the stack is right.
             is_name_guessed: change.prepared.stack.unknown.name && !diff.running.is_real_swarm(),
             needs_host_variable,
         }

@@ -108,7 +108,8 @@ fn member_that_stays_down(diff: &Diff, dependencies: &Dependencies) -> Option<St
     })
 }
 
-/// Returns a reason to print no steps if a new service would write to the storage of an old one that keeps running.
+/// Returns a reason to print no steps if a new service would write to storage that an old one needs for itself, and
+/// that one keeps running.
 ///
 /// For example, after `db` is renamed to `postgres`, a deploy without `--prune` leaves `db` running, and both use the
 /// same volume. `diff.left` has such objects, which are in the swarm but not in the stack file.

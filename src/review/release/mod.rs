@@ -221,7 +221,7 @@ impl Release {
 }
 
 impl StepAction {
-    /// Whether the release ends at this step, to wait for a person.
+    /// Whether the release stops at this step, to wait for a person.
     fn is_stop(self) -> bool {
         match self {
             Self::Wait => true,

@@ -18,11 +18,11 @@ pub(super) fn of_steps(steps: &[Step], facts: ReleaseFacts) -> Vec<String> {
     let mut notes = Vec::new();
     for step in steps {
         match step {
-            // No step stops for a dump before these databases are replaced, so the user must have made one.
+            // No step stops for a dump, so the user must have made one of each database that still needs it.
             Step::AwaitRestore(restores) if !waits_for_dump => {
                 notes.extend(last_chance_to_dump(restores, facts));
             }
-            // An heir is a new service that needs the port or the volume of a removed one.
+            // An heir is a service that newly takes a published port or the storage of a removed one.
             Step::Remove { specs, is_for_heir, .. } => {
                 notes.extend(
                     specs.iter().filter_map(|it| cost_of_removal(it, *is_for_heir, facts.diff)),

@@ -53,8 +53,8 @@ pub(super) fn find(variables: &StepVariables, facts: ReleaseFacts) -> Option<Str
         .or_else(|| variable_out_of_reach(variables))
 }
 
-/// Returns a reason to write no release script if the repository's deploy `script` runs in another directory than this
-/// command, or deploys to another `swarm` than the compared one.
+/// Returns a reason to write no release script if the stack uses `${PWD}` and the repository's deploy `script` runs in
+/// another directory than this command, or if an ignored env file selects another `swarm` than the compared one.
 fn other_directory_or_swarm(
     script: &str,
     variables: &StepVariables,
@@ -71,8 +71,8 @@ fn other_directory_or_swarm(
         ));
     }
 
-    // An env file that Git ignores can select a swarm. Committed ones need no check here, because the search for stacks
-    // has already taken their variables into account.
+    // An env file that Git ignores can select a swarm. `cli::diff::script` checks the swarm that the deploy command is
+    // known to name.
     let selections = [(HOST_VARIABLE, &swarm.host), ("DOCKER_CONTEXT", &swarm.context)];
     let (name, _) = selections.into_iter().find(|(name, compared)| {
         facts.inputs.ignored_values.get(*name).is_some_and(|it| Some(it) != compared.as_ref())

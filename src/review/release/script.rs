@@ -50,9 +50,9 @@ pub(crate) trait ReviewHashes: Sync {
 }
 
 impl Release {
-    /// Returns the shell script of `diff --script`, which runs the steps of this release. The paths in its commands
-    /// start at `directory`. Before each step, it checks against the `hashes` that the stack and the swarm are still as
-    /// reviewed.
+    /// Returns the shell script of `diff --script`, which runs the steps of this release up to its first stop. The
+    /// paths in its commands start at `directory`. Before each step, it checks against the `hashes` that the stack and
+    /// the services that it has yet to change are still as reviewed.
     pub(crate) fn script(&self, directory: &Path, hashes: &dyn ReviewHashes) -> String {
         // The script ends at the first step that waits for a person, as for a dump. Only the next review can tell
         // whether they have done it.

@@ -62,8 +62,9 @@ impl<'a> Step<'a> {
 
 /// Returns the steps that deploy the `updated` services in an `order`, with the removals and the waits between them.
 ///
-/// If a database will start without its data, a person has to restore it. Until then, that restore is `pending`, and a
-/// *lock*, which is a config, holds back the callers. It is `abandoned` if the deploy goes back to the old storage.
+/// If a database with callers will start without its data, a person has to restore it. Until then, that restore is
+/// `pending`, and a *lock*, which is a config, holds back the callers. It is `abandoned` if the deploy goes back to the
+/// old storage.
 pub(super) fn in_order<'a>(
     updated: &BTreeSet<&'a str>,
     order: &Dependencies,
@@ -117,7 +118,7 @@ pub(super) fn in_order<'a>(
     if !pruned.is_empty() {
         steps.push(Step::Remove { specs: pruned, is_for_heir: false, seconds: None });
     }
-    // With `--with-registry-auth`, the services that no step has deployed need the current login too.
+    // With `--with-registry-auth`, a script also renews the login of the other services that need it.
     let with_old_logins = with_old_logins(&released, facts);
     if !with_old_logins.is_empty() {
         steps.push(Step::RenewLogins(with_old_logins));

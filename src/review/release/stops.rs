@@ -14,7 +14,7 @@ use crate::review::text::join_with_and;
 const MAY_BE_COPIED: &str = "A volume that already has the data needs no restore.";
 
 /// Returns the step at which a release waits for a person to dump some databases, with the instructions for that. Their
-/// *writers*, the replicated services that call them, have to stop first.
+/// *writers* have to stop first: the replicated callers that keep running, and are no databases themselves.
 pub(super) fn for_dump(
     restores: &[&Restore],
     command_writer: &CommandWriter,
@@ -35,7 +35,7 @@ pub(super) fn for_dump(
     }
     let stopping = stopping.iter().filter(|it| it.has_task).map(|it| &it.name);
     instructions.extend(with_names("These writers still have a running task:", stopping, facts));
-    // Jobs and global services might write too, but cannot be scaled to 0.
+    // Other callers, such as jobs and global services, might write too, but the release does not wait for them.
     instructions.extend(unscalable_callers(restores, facts).map(CaptionedLines::from));
     instructions.push(MAY_BE_COPIED.to_owned().into());
     stop(
@@ -64,8 +64,7 @@ pub(super) fn for_restore(
         let removals = restores.iter().map(|it| command_writer.unlock(&it.database)).collect();
         instructions.push(with_commands("After the restore, remove the lock:", removals));
     }
-    // The callers that write to the database were scaled to 0 for the dump. The later steps start only those of this
-    // stack again.
+    // Assume that a writer with 0 replicas was stopped for the dump. The later steps cannot start one of another stack.
     let is_foreign = |name: &&String| {
         facts
             .diff

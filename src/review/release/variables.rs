@@ -76,7 +76,7 @@ pub(super) fn commands(
     commands.extend(variables.missing.iter().map(|name| require(name)));
     for (name, value) in &variables.from_shell {
         commands.push(if name == "PWD" {
-            // The `cd` of a script replaces `PWD`, and resolves links that the reviewed value can have.
+            // The `cd` of a script replaces `PWD` with a path that lacks the links which the reviewed value can have.
             assign(name, &value.text)
         } else if is_public_tag(name, value, facts) && shell::word(&value.text) == value.text {
             // An image tag that the report shows anyway may be written out, if it needs no quoting.
