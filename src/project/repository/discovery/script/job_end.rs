@@ -64,7 +64,7 @@ pub(super) fn has_separate_watch(pipeline: &Sources) -> bool {
 
 /// Marks those `deploys` of a CI job after which it runs no command that could notice a failed update or a rollback.
 ///
-/// `scripts` has the commands of the job's steps in order, and `pipeline` is the path of its file.
+/// `scripts` has the commands of the job's steps in order, and `pipeline` is the path of the main CI file.
 pub(super) fn mark_last_deploys(
     tree: &Tree,
     pipeline: &str,
@@ -77,7 +77,7 @@ pub(super) fn mark_last_deploys(
     let mut end = JobEnd { tree, places: &places, deploys: 0 };
     end.read_script(&scripts.join("\n"), MAX_DEPTH);
 
-    // The counted commands are the last ones in `places`. They are *unwatched*: nothing looks at their result.
+    // Assume that the counted commands are the last ones in `places`. They are *unwatched*: nothing checks them.
     let first_unwatched = places.len().saturating_sub(end.deploys);
     for deploy in deploys {
         let index = places.get_index_of(&(deploy.path.clone(), deploy.line));

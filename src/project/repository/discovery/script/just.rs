@@ -73,7 +73,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
 }
 
 impl<'t> Justfile<'t> {
-    /// Adds a recipe of a justfile to `order`, after its dependencies, as just would run them. `seen` has the recipes
+    /// Adds a recipe of a justfile to `order`, after those that its `dependencies` field lists. `seen` has the recipes
     /// that were already reached.
     fn add_in_order<'j>(
         &'j self,
@@ -299,8 +299,8 @@ impl<'s> Scope<'s> {
         paths.collect::<Vec<String>>().join("/")
     }
 
-    /// Evaluates one operand of an expression in a justfile: a string, a parameter, a variable, or a call such as
-    /// `env("TAG")`. Anything else gives a placeholder for an unknown value.
+    /// Evaluates one operand of an expression in a justfile: a string, a parameter, a variable, an expression in
+    /// parentheses, or a call such as `env("TAG")`. Anything else gives a placeholder for an unknown value.
     fn evaluate_term(&self, term: &str, depth: usize) -> String {
         // Escapes are not decoded, and with inner quotes, the term is more than one plain string.
         let literal = ['"', '\''].into_iter().find_map(|quote| {

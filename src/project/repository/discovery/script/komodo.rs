@@ -125,7 +125,7 @@ impl Config {
     fn export_environment(&self, directory: &str, state: &mut ShellState) -> (String, String) {
         let mut text = String::new();
         for (name, value) in self.environment.lines().filter_map(variable) {
-            // `[[NAME]]` is a variable or a secret that only Komodo knows, and `$NAME` is not expanded here.
+            // `[[NAME]]` is a variable or a secret that Komodo fills in. Neither it nor `$NAME` is expanded here.
             let is_unknown = value.contains("[[") || value.contains('$');
             // `export` treats an empty value as unknown.
             state.export(name, if is_unknown { "" } else { value });

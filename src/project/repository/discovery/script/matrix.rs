@@ -145,7 +145,7 @@ fn include(matrix: &Node, rows: &mut Vec<MatrixRow>, exceeded_limits: &ExceededL
         }
 
         if !is_used {
-            // `branches` tells a row from the others. Without an axis, the first key of the entry is used for that.
+            // `branches` tells a row from the others. A new row uses the first key of its entry for that.
             let key = entries(Some(node)).first().map_or("", |it| it.key.text.as_str());
             rows.push(MatrixRow { values, branches: vec![(format!("matrix.{key}"), title(node))] });
         }

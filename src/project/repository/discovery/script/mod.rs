@@ -164,11 +164,11 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     handle_exceeded_limits(world, script, facts);
 }
 
-/// Completes the `facts` of a script that was not followed to its end, and records in `facts.given_up` the limits that
+/// Adjusts the `facts` of a script that was not followed to its end, and records in `facts.given_up` the limits that
 /// may have hidden a deploy. Does nothing if the script has exceeded no limit.
 fn handle_exceeded_limits(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
-    // An *auxiliary* script names no deploy, and no script that leads to one. A pipeline is never taken for auxiliary,
-    // so only its commands show that it deploys.
+    // An *auxiliary* script names no deploy, and no script that leads to one. A YAML file is never taken for auxiliary,
+    // so for it, the flag is no sign of a deploy.
     let may_call_deploy = !facts.is_auxiliary && script.kind != ScriptFormat::Yaml;
 
     // The part that was not followed may log in or export variables, so neither is known for certain.

@@ -86,10 +86,10 @@ impl CommandScope {
     fn limit_ansible_hosts(&mut self, entry: &Entry, task: &Map) {
         let is_on = |node: &Node| node.as_bool() == Some(true) || node.as_text() == Some("yes");
         match entry.key.text.as_str() {
-            // A delegated task runs on its own host, whichever member of the play starts it.
+            // A delegated task runs on the host that it names, whichever member of the play starts it.
             "delegate_to" => self.state.run_state.host_condition = None,
             "when" if task.get("delegate_to").is_none() => self.record_host_condition(&entry.node),
-            // Ansible takes the first host, unless a condition has already selected one.
+            // Ansible takes the first host. A condition that is already recorded, for a host or a group, is kept.
             "run_once" if is_on(&entry.node) => {
                 self.state.run_state.host_condition.get_or_insert(HostCondition::First);
             }
@@ -102,19 +102,19 @@ impl CommandScope {
     fn record_target_or_condition(&mut self, key: &str, value: String, map: &Map) {
         let has = |keys: &[&str]| keys.iter().any(|it| map.get(it).is_some());
         match key {
-            // Only in a CI job does this key name a target, such as `production`. Elsewhere, it holds variables.
+            // These keys suggest a CI job, whose `environment` names a target, such as `production`.
             "environment" if has(&["steps", "script", "uses"]) => {
                 self.state.run_state.environment = Some(value);
             }
             "hosts" | "delegate_to" => self.state.run_state.host = ansible::group(&value),
-            // `map` has the inputs of an action that runs a script over SSH, such as `appleboy/ssh-action`.
+            // Take `map` for the inputs of an action that runs a script over SSH, such as `appleboy/ssh-action`.
             "host" if has(&["script", "command"]) => {
                 let [user, port] = ["username", "port"].map(|it| map.get(it).map(input_text));
                 let address = ssh_address::join(user.as_deref(), &value, port.as_deref());
                 // Behind a proxy, the address alone might not reach the machine.
                 self.state.run_state.ssh_address = (!has(&["proxy_host"])).then_some(address);
                 self.state.run_state.host = Some(value);
-                // The action passes only the variables that `envs` lists.
+                // Assume that the action passes only the variables that `envs` lists.
                 let passed = map.get("envs").and_then(Node::as_text).unwrap_or_default();
                 self.forget_values_except(passed);
             }
@@ -260,7 +260,7 @@ impl CommandScope {
                 self.state.set_literal(name, None);
             }
         } else {
-            // This is a CI pipeline, in which only plain values are known.
+            // Any other file is read like a CI pipeline, in which only plain values are known.
             self.state.given.insert(name);
             if let Some(value) = scalar(&entry.node) {
                 self.state.variables.insert(
@@ -269,7 +269,7 @@ impl CommandScope {
                 );
             }
 
-            // Systems other than GitHub expand `$NAME` in a value, so such a value is no literal.
+            // Some CI systems expand `$NAME` in a value, so such a value is no literal.
             let is_plain = |it: &String| !is_reference && !it.contains(['$', '`']);
             let value =
                 exact(&entry.node).filter(is_plain).map(|it| self.state.resolve_exactly(&it));

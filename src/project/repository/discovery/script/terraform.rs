@@ -18,8 +18,8 @@ use crate::repository::discovery::shell::ProgramOutput;
 /// The start of a stack in Portainer's provider.
 pub(super) const STACK: &str = "resource \"portainer_stack\"";
 
-/// Records the deploys in a Terraform file: each `resource "portainer_stack"`, and the commands in its strings, such as
-/// those of a provisioner. The known variables of its module are filled in first.
+/// Records the deploys in a Terraform file: each `resource "portainer_stack"` for Swarm, and the commands in the file's
+/// strings, such as those of a provisioner. The known variables of its module are filled in first.
 pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let folder = path::folder(&script.path);
     let values = module_values(world, folder);
@@ -28,7 +28,7 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
     text = text.replace("${path.root}", &path::rooted(folder));
     text = with_values(text, &values, &facts.budget);
 
-    // A resource starts a line, unlike one in a comment, and ends at the next `}` that does.
+    // Assume that a resource starts a line, unlike one after `#`, and ends at the next `}` that does.
     let starts_line = |&offset: &usize| offset == 0 || text[..offset].ends_with('\n');
     for offset in text.match_indices(STACK).map(|(offset, _)| offset).filter(starts_line) {
         let block = text[offset..].split("\n}").next().unwrap_or_default();
@@ -138,7 +138,8 @@ fn portainer_stack(
         StackFileArgument::File(state.source(&file))
     };
 
-    // Terraform applies all files of a module together, so their deploys are one run, named after the directory.
+    // Terraform applies all files of a module together, so their Portainer stacks are one run, named after the
+    // directory.
     facts.run = format!("{}/", path::folder(&place.path));
     let byte_offset = 0;
     facts.deploy(place, byte_offset, &state, name, vec![stack_file], method);

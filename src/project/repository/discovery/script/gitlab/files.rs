@@ -54,7 +54,7 @@ impl PipelineFiles {
     /// Parses one file of a GitLab pipeline, and records it in `sources`. Returns its tree, merged with the files that
     /// it includes. Its own keys win.
     ///
-    /// The result is null if the file is no mapping, as when it is empty, or if the work limit is reached.
+    /// The result is null if the file is no mapping, as when it is empty, or if its own tree exceeds the work limit.
     fn add_file(
         &mut self,
         world: &DiscoveryFiles,

@@ -226,18 +226,18 @@ impl<'a> Builder<'a> {
         definitions
     }
 
-    /// Returns the keys of the GitLab job `name`, with those that it gets from `extends`, `!reference` and `default`.
-    /// Afterward, `self.is_incomplete` says whether one of these parts could not be read.
+    /// Returns the keys of the GitLab job `name`, with those that it gets from `extends` and `!reference`, and its
+    /// default scripts. Afterward, `self.is_incomplete` says whether one of these parts could not be read.
     fn job(&mut self, name: &str) -> Map {
         self.is_incomplete = false;
         let extended = self.extended(name, 0);
         let Value::Map(mut job) = self.resolved(&extended, 0).value else { return Map::default() };
 
         let root = &self.files.root;
-        // Of the keys of `default`, only these scripts matter for a deploy. GitLab also accepts them at the top level.
+        // Of the keys of `default`, only these scripts are read. GitLab also accepts them at the top level.
         for key in ["before_script", "after_script"] {
             let default = root.get("default").and_then(|it| it.as_map()?.entry(key));
-            // The default applies unless the job has its own script, or opts out with `inherit: {default: false}`.
+            // The default applies unless the job has this key itself, or opts out, as with `inherit: {default: false}`.
             let is_wanted = job.get(key).is_none() && inherits(&job, "default", key);
             if is_wanted && let Some(entry) = default.or_else(|| root.entry(key)) {
                 let mut entry = entry.clone();

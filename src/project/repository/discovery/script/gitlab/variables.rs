@@ -58,7 +58,7 @@ impl VariableOverrides {
                 let text = lines.iter().filter_map(Node::as_text).collect::<Vec<_>>().join("\n");
                 // Find the names in lines such as `echo TAG=1 >> build.env`.
                 all.add_lines(&text, file);
-                // If no line names the report, some program writes it, and it can have any variable.
+                // If no line names the report, assume that some program writes it, so it can have any variable.
                 all.is_open |= !text.contains(file);
             }
         }
@@ -222,7 +222,7 @@ impl JobVariables {
     }
 
     /// Expands `$NAME` and `${NAME}` in the value of a GitLab variable. Unknown variables become placeholders. If the
-    /// result `must_be_certain`, so do those that may be replaced at run time, as by a `dotenv` report.
+    /// result `must_be_certain`, so do the `doubtful` ones.
     fn expand(
         &self,
         text: &str,
@@ -247,7 +247,7 @@ impl JobVariables {
     }
 
     /// Returns what [`Self::expand`] puts in place of one variable: its expanded value, or a placeholder if that is
-    /// unknown. `depth` counts the variables that led here, which ends cycles such as `A: $A`.
+    /// unknown or too doubtful. `depth` counts the variables that led here, which ends cycles such as `A: $A`.
     fn expand_variable(
         &self,
         name: &str,
@@ -255,7 +255,7 @@ impl JobVariables {
         depth: usize,
         budget: &ScriptBudget,
     ) -> String {
-        // A doubtful value is one that may be replaced at run time, for example by a `dotenv` report.
+        // A doubtful value may be replaced by something that we don't follow, such as a remote include.
         let is_too_doubtful = must_be_certain && self.doubtful.contains(name);
         let is_usable = depth < MAX_CHAIN && !is_too_doubtful;
         match self.values.get(name) {
@@ -271,7 +271,7 @@ impl JobVariables {
 
     /// Exports the variables of a GitLab job in the shell `state`, and records the name of the job's `environment`.
     ///
-    /// A variable gets two values: a likely one, which helps to find files, and a *literal*, which is used to
+    /// A variable can get two values: a likely one, which helps to find files, and a *literal*, which is used to
     /// interpolate the stack files and so must be certain.
     pub(in crate::repository::discovery::script) fn apply(
         &self,
@@ -284,7 +284,7 @@ impl JobVariables {
             state.forget(name);
             let Some(value) = value else { continue };
             state.variables.insert(name, &self.expand(value, false, 0, budget));
-            // A doubtful value may be replaced at run time, so neither it nor a value that uses it is a literal.
+            // A doubtful value may be replaced, so neither it nor a value that uses it is a literal.
             let exact = self.expand(value, true, 0, budget);
             if placeholder::is_known(&exact) && !self.doubtful.contains(name) {
                 state.set_literal(name, Some(&exact));

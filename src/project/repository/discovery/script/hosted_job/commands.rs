@@ -87,7 +87,7 @@ impl<'t> JobCommands<'t> {
     }
 
     /// Returns the names of all variables that the job might set, including those in the files that it loads, as with
-    /// `. ./app.env`. Returns `None` if it loads unknown content, which can set any variable.
+    /// `. ./app.env`. Returns `None` if it loads content that is unknown or can't be followed, and so might set any.
     pub(super) fn finish(mut self) -> Option<VariableNames> {
         // A job that writes an env file means it to be loaded, even if no command shows how.
         let env_files = self.written.iter().filter(|(name, _)| name.contains("env"));
@@ -264,16 +264,16 @@ impl<'t> JobCommands<'t> {
         match program {
             // The body of a function was read at its definition.
             _ if self.functions.contains(program) => Some(unknown()),
-            // Programs such as `cd` and `mkdir` change no file's content, and print no assignments.
+            // Programs such as `cd` and `mkdir` are assumed to change no file's content, and to print no unknown names.
             _ if is_in(QUIET) => Some(Vec::new()),
             _ if program.contains('/') => self.call(program),
             "echo" => Some(content_of_text(&operands.join(" "))),
             // A `%s` can stand for any text, just as a variable can.
             "printf" => Some(content_of_text(&operands.first()?.replace('%', "$"))),
             "cat" | "sort" | "uniq" => Some(with_files(&operands)),
-            // The first operand is the pattern.
+            // The first operand is taken for the pattern.
             "grep" | "egrep" => Some(with_files(operands.get(1..)?)),
-            // With an operand, `xargs` runs a command that is not followed.
+            // An operand of `xargs` can be a command, which is not followed.
             "xargs" => operands.is_empty().then(|| input.to_vec()),
             "tee" | "touch" => {
                 let content = if program == "tee" { input } else { &[] };
@@ -292,7 +292,8 @@ impl<'t> JobCommands<'t> {
                 }
                 Some(unknown())
             }
-            // These programs run no code of the repository, but may write any file that they get, as in `--out=a.env`.
+            // Assume that these run no code of the repository. They may write any file that they get, as in
+            // `--out=a.env`.
             _ if is_in(HARMLESS) || only_changes_named_files(program, &operands) => {
                 for word in arguments.iter().map(|it| unquoted(it)) {
                     let path = word.rsplit('=').next().unwrap_or_default();
@@ -327,8 +328,8 @@ fn unknown() -> Vec<Content> {
     vec![Content::Unknown]
 }
 
-/// Whether a program, such as `sed` or `cp`, is known to run no code of the repository, and to write only the files
-/// among its `operands`. Any other program might set variables for the later steps of a CI job.
+/// Whether a program, such as `sed` or `cp`, is assumed to run no code of the repository, and to write only the files
+/// that its arguments name.
 fn only_changes_named_files(program: &str, operands: &[String]) -> bool {
     match ProgramAction::of(program) {
         // A container can run the deploy with other variables, or write to a mounted directory.

@@ -129,7 +129,7 @@ fn read_action(uses: &str, inputs: Option<&Node>, commands: &mut JobCommands) ->
     // An action that is no known deploy action is accepted only if it is known to be harmless.
     let Some(action) = DeployAction::of(&uses) else {
         let name = uses.split('@').next()?;
-        // With `repository`, `actions/checkout` brings scripts and env files that we can't read.
+        // With `repository`, `actions/checkout` can bring scripts and env files that we can't read.
         let has_other_repository = inputs.is_some_and(|it| it.get("repository").is_some());
         // `OPEN_ACTIONS`, such as `actions/download-artifact`, bring files from other jobs or run the user's code.
         let is_known = ProgramAction::of(name) == ProgramAction::Reads

@@ -210,7 +210,7 @@ impl<'s, 't> MakeScope<'s, 't> {
         let mut rules = self.rules.get(target).cloned().unwrap_or_default();
         let mut stem = placeholder::variable("*", None);
 
-        // Files get no pattern rule here. Otherwise, a catch-all `%:` would run for a prerequisite such as `stack.yml`.
+        // A name like that of a file gets no pattern rule, or a catch-all `%:` would run for `stack.yml`.
         let is_file = target.contains(['.', '/']);
         // Make looks for a pattern rule only if the target has no commands of its own.
         if rules.iter().all(|it| it.commands.is_empty()) && !is_file {
@@ -273,7 +273,7 @@ impl<'s, 't> MakeScope<'s, 't> {
             self.run(*line, command, facts);
         }
 
-        // Deploying, writing a file, removing a stack or switching the Docker context keeps a target from being idle.
+        // A target is not idle if it adds to those or to the deploys, removes a stack, or switches the Docker context.
         let has_effect = facts.deploys.len() != deploys_before
             || facts.made.len() + facts.steps.len() != writes_before
             || self.base.run_state != run_state_before;
@@ -331,8 +331,8 @@ impl<'s, 't> MakeScope<'s, 't> {
         self.state.may_have_unknown_variables |= is_missing;
     }
 
-    /// Exports those variables of the included env files that Make passes to recipes. `include .env` alone passes none:
-    /// that takes an `export` in the file, or `export NAME` or a bare `export` in the Makefile.
+    /// Exports those variables of the included env files that the file or the Makefile marks for export, as with
+    /// `export NAME` or a bare `export`. `include .env` alone marks none.
     fn export_included(&mut self) {
         let make = self.make;
         let input_count = self.inputs.len();
@@ -410,10 +410,10 @@ impl<'s, 't> MakeScope<'s, 't> {
     }
 
     /// Returns the *layer* that decides the value of the Make variable `name`: the assignments of the command line, of
-    /// a target, or of the whole Makefile. Returns `None` if the environment or an included env file decides.
+    /// a target, or of the whole Makefile. Returns `None` if no layer has it, or the environment or an env file wins.
     fn layer_of(&self, name: &str) -> Option<&'s MakeVariables> {
         let layer = self.layers().into_iter().find(|it| it.values.contains_key(name))?;
-        // A value from the environment wins over `?=`, and one from an env file over a global assignment.
+        // A value from the environment wins over `?=`, and one in `included` over a global assignment.
         let is_passed = self.base.given.contains(name) && self.base.variables.get(name).is_some();
         let is_included =
             std::ptr::eq(layer, &raw const self.make.global) && self.included.contains_key(name);
@@ -423,12 +423,12 @@ impl<'s, 't> MakeScope<'s, 't> {
     /// Interprets one `command` of a Makefile's recipe, which starts on this `line`, and records its deploys in
     /// `facts`.
     fn run(&mut self, line: usize, command: &str, facts: &mut ScriptFacts) {
-        // Each command has its own shell, so it starts from the same state.
+        // By default, Make gives each command its own shell, so none gets the variables of the one before.
         self.state.clone_from(&self.base);
         // The prefixes `@`, `-` and `+` are for Make, and don't reach the shell.
         let text = self.expand(command.trim_start().trim_start_matches(['@', '-', '+']), 0);
 
-        // Exporting is costly, so it is done only for Docker, for `envsubst`, and for calls of deploy scripts.
+        // Exporting is costly, so it is done only if the text has `stack`, `compose`, `envsubst` or a followed script.
         let may_run_docker = ["stack", "compose"].iter().any(|it| text.contains(it));
         let calls_deploy_script = || starts(self.world, &text);
         if may_run_docker || mentions_renderer(&text) || calls_deploy_script() {
@@ -436,7 +436,7 @@ impl<'s, 't> MakeScope<'s, 't> {
         }
 
         let mut state = std::mem::take(&mut self.state);
-        // A variable that the command uses and nothing sets must come from the user, so Docker gets it too.
+        // Assume that the user passes the variables that are used and that nothing sets, so Docker gets them too.
         state.given.extend(self.inputs.drain(..));
         let lines = (line..line + text.split('\n').count()).collect();
         let place = ScriptSource { path: self.path.to_owned(), is_document: false, text, lines };
@@ -473,8 +473,8 @@ impl<'s, 't> MakeScope<'s, 't> {
         self.inputs.truncate(input_count);
     }
 
-    /// Exports a variable that Make passes to a recipe. If the Makefile certainly decides its value, that is recorded
-    /// too. Otherwise, only its name is added to `given`, the exported names.
+    /// Exports a variable that Make passes to a recipe. If it is certain which assignment decides its value, that value
+    /// is recorded too. Otherwise, only its name is added to `given`, the exported names.
     fn export_variable(&mut self, name: &str) {
         // The layer is the set of assignments that decides: of the command line, of a target, or of the whole Makefile.
         let layer = self.layer_of(name);
@@ -488,8 +488,8 @@ impl<'s, 't> MakeScope<'s, 't> {
                     self.lacks_include && std::ptr::eq(layer, &raw const self.make.global);
                 !is_uncertain && !may_be_in_missing_file
             }
-            // The value comes from an included env file or from the environment. If the variable is already exported,
-            // the state has what is known about it.
+            // The value, if any, comes from an included env file or from the environment. If the variable is already
+            // exported, the state has what is known about it.
             None => self.included.contains_key(name) && !self.state.given.contains(name),
         };
         if !has_value_to_record {

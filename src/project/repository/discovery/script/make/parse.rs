@@ -54,7 +54,8 @@ pub(in crate::repository::discovery::script) fn rules(text: &str) -> Vec<MakeRul
     make.rules
 }
 
-/// Parses the Makefile at `path`, which has this `text`, together with the variables of the Makefiles that it includes.
+/// Parses the Makefile at `path`, which has this `text`, together with the variables of the Makefiles that it includes
+/// outside of conditions.
 pub(super) fn read(
     world: &DiscoveryFiles,
     path: &str,
@@ -62,7 +63,7 @@ pub(super) fn read(
     budget: &ScriptBudget,
 ) -> Makefile {
     let mut make = Makefile::default();
-    // Returns the text of an included Makefile, unless it is missing or the work limit is reached.
+    // Returns the text of an included Makefile, if it can be found and read within the work limit.
     let included = |file: &str| {
         let file = path::join(path::folder(path), file);
         // A file such as `prod.env` is taken for an env file, which is read later so that its values are traced to it.
@@ -149,7 +150,7 @@ fn read_include(
     match included(file) {
         // Conditions are not evaluated, so a conditional file may not apply. The depth limit ends cycles.
         Some(text) if depth < MAX_INCLUDE_DEPTH && !is_conditional => {
-            // Drop its rules, which are followed when that file is interpreted by itself.
+            // Drop its rules. They are followed only if that file is also interpreted by itself, as `deploy.mk` can be.
             let rules = std::mem::take(&mut make.rules);
             read_into(make, &text, depth + 1, included, budget);
             make.rules = rules;
