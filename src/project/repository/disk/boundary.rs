@@ -38,11 +38,12 @@ struct Boundary {
 
 static BOUNDARY: OnceLock<Boundary> = OnceLock::new();
 
-/// Sets the *boundary*: the directory outside of which files are still read, but never printed or fixed, because a pull
-/// request can name any file. `named` supplies the paths on the command line, which are exempt.
+/// Sets the *boundary*: the directory outside of which files are still read, but are masked and not fixed, because a
+/// pull request can name any file. `named` supplies the paths on the command line, which are exempt unless they lead
+/// through a link in the repository.
 ///
 /// That directory is the repository around the current one. Without a repository, it is the checkout of a CI job, or
-/// the repository of the first named stack. If there is none of these, no file is outside.
+/// the repository of the first named project. If there is none of these, no file is outside.
 pub fn enforce(named: fn() -> NamedPaths) {
     let repository =
         |path: &Path| Some(git::root_of(&normalize_path(&absolute(path).ok()?))?.to_owned());

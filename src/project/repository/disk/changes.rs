@@ -9,8 +9,8 @@ use swarm_plan_core::source::Files;
 /// Returns the files at or below an absolute `path`, such as the source of a bind mount, that differ between the commit
 /// `old` and the tree `new`.
 ///
-/// Changed and removed files come first, and then added ones, except for links and ignored files. If the commit has no
-/// file there, the result is empty.
+/// Changed and removed files come first, and then added ones, except for links, ignored files and nested repositories.
+/// If the commit has no file there, the result is empty.
 pub(crate) fn changes_below(
     path: &Path,
     old: &dyn Files,

@@ -241,7 +241,7 @@ pub fn run(root: &Path, args: &[&str]) -> Result<(), String> {
         return Err(format!("another user owns the repository; if you trust it, run `{remedy}`"));
     }
 
-    // The reasons are the lines of the first paragraph. What follows is general advice.
+    // Take the reasons from the first paragraph. What follows is usually general advice.
     let lines = errors.lines().take_while(|it| !it.is_empty()).take(MAX_REASONS);
     let reasons: Vec<_> =
         lines.map(|it| it.trim_start_matches("fatal: ").trim_end_matches('.')).collect();

@@ -129,7 +129,7 @@ pub(crate) fn commits_changing(
     files: &[PathBuf],
     most: usize,
 ) -> Option<Vec<CommitLabel>> {
-    // `^HEAD` leaves out `HEAD` and its ancestors. `--reflog` adds the commits that a branch has been moved back from.
+    // `^HEAD` leaves out `HEAD` and its ancestors. `--reflog` adds commits that no branch may have anymore.
     let command = match range {
         CommitRange::Ancestors => format!("{LOG_OF_LABELS} HEAD"),
         CommitRange::Descendants => {
@@ -290,7 +290,7 @@ pub fn split_range(name: &str) -> [&str; 2] {
 ///
 /// # Errors
 ///
-/// If the range ends at a commit that is not checked out, because the work tree takes the place of that end.
+/// If the end of the range is unknown or not checked out, because the work tree takes its place.
 pub fn start_of_range<'a>(root: &Path, name: &'a str) -> Result<&'a str, String> {
     let [start, end] = split_range(name);
     if end == "HEAD" {
@@ -335,7 +335,7 @@ pub fn similar_branch(root: &Path, name: &str) -> Option<String> {
 ///
 /// # Errors
 ///
-/// If there is no merge base. The message has the cause and the command that helps.
+/// If [`start_of_range`] fails, the revision is unknown, or there is no merge base.
 pub fn merge_bases(root: &Path, name: &str) -> Result<Vec<String>, String> {
     let name = start_of_range(root, name)?;
     let commit = commit_of(root, name).ok_or_else(|| why_unknown(root, name))?;

@@ -134,8 +134,8 @@ impl PathEntry {
     }
 }
 
-/// Decides who else would get a hook that is created in `folder`: nobody, every clone, or other repositories. Links are
-/// followed, because some teams make `.git/hooks` a link to a committed folder.
+/// Decides whether `folder` can hold a hook, and who else would get it: nobody, every clone, or other repositories.
+/// Links are followed, because some teams make `.git/hooks` a link to a committed folder.
 fn classify(folder: &Path, root: &Path, git_folder: &Path) -> HookFolder {
     // The folder need not exist yet, so resolve its nearest existing ancestor. If that is no directory, as with
     // `core.hooksPath=/dev/null`, no hook can be created there.

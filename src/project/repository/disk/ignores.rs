@@ -94,7 +94,7 @@ pub(super) fn retain_ignored(directory: &Path, paths: &mut Vec<String>) {
 /// Both sides of a comparison use the same lists. Otherwise, a hidden deploy script would look deleted.
 pub(crate) fn remove_hidden(directory: &Path, paths: &mut Vec<String>) {
     let top = absolute(directory).map_or_default(|it| normalize_path(&it));
-    // Most repositories have no `.ignore`, so skip the matching unless one is in, above or below the directory.
+    // Most repositories have no `.ignore`, so match only if one is in or above the directory, or among the `paths`.
     let has_list = top.ancestors().any(|it| it.join(".ignore").exists())
         || paths.iter().any(|it| it.ends_with("/.ignore"));
     if !has_list {
@@ -163,8 +163,8 @@ impl IgnoreLists {
         directory.parent().map_or_default(|it| Cache::default().lists(it))
     }
 
-    /// Returns the ignore rules that apply in a subdirectory: these, plus its own `.gitignore` and `.ignore`. The path
-    /// must be absolute. To save system calls, a name is looked up there only if it `may_exist`.
+    /// Returns the ignore rules that apply in a subdirectory: those that it inherits, and its own lists. The path must
+    /// be absolute. To save system calls, a name is looked up there only if it `may_exist`.
     pub(super) fn enter(&self, directory: &Path, may_exist: impl Fn(&str) -> bool) -> Self {
         let mut lists = Self { is_linked_work_tree: false, ..self.clone() };
         if may_exist(".git")

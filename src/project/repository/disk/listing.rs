@@ -257,7 +257,7 @@ fn find_renames(root: &Path, command: &[String]) -> OldPaths {
 
 impl TreeChanges {
     /// Returns the changes between two trees, according to a `command` of Git such as `diff-tree OLD NEW`. The result
-    /// is empty if Git fails.
+    /// is empty if Git fails, or might block.
     pub(super) fn of_git(root: &Path, command: &[&str]) -> Self {
         const LISTS: [&str; 4] =
             [".git/info/exclude", ".git/info/attributes", ".gitattributes", ".gitignore"];

@@ -34,7 +34,7 @@ impl Branch<'_> {
         let Self { fork, tip, .. } = *self;
         let changed = self.ask(&["diff-tree", "-r", "-z", "--name-only", fork, tip], &[], "")?;
         let files: Vec<_> = changed.split_terminator('\0').collect();
-        // A branch without changes counts as merged. One whose files don't fit on a command line does not.
+        // A branch without changes counts as squashed. One whose files might not fit on a command line does not.
         if files.is_empty() || files.len() > MAX_FILES {
             return Some(files.is_empty());
         }

@@ -75,7 +75,7 @@ const MAX_LISTED: usize = 10_000;
 
 impl Files for Disk {
     /// Returns the sorted names of the files in a directory, and those of its subdirectories with a `/` at the end.
-    /// Entries that cannot be read, or whose names are not UTF-8, are left out.
+    /// Entries that cannot be read, or whose names are not UTF-8, are left out, as are those beyond [`MAX_LISTED`].
     fn file_names(&self, directory: &Path) -> Vec<String> {
         let entries = fs::read_dir(directory).into_iter().flatten().flatten().take(MAX_LISTED);
         let name = |entry: fs::DirEntry| {

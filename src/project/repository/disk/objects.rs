@@ -103,7 +103,7 @@ fn read_conversion(responses: &mut impl BufRead) -> io::Result<CheckoutConversio
         let is_set = !matches!(value.as_str(), "unspecified" | "unset" | "lf");
         match attribute {
             "filter" => conversion.is_filtered = is_set,
-            // `text` makes Git store LF for CRLF, and `-text` forbids that. Without either, `core.autocrlf` decides.
+            // `text` makes Git store LF for CRLF, and `-text` forbids that.
             "text" => conversion.normalizes = (value != "unspecified").then_some(is_set),
             // This implies `text`, unless that attribute says otherwise.
             "eol" if value == "lf" => conversion.normalizes = conversion.normalizes.or(Some(true)),
@@ -198,8 +198,8 @@ impl GitObjects {
         files.any(|file| self.root.join(file).metadata().is_ok_and(|it| !it.is_file()))
     }
 
-    /// Returns how a checkout changes the file at `path`, which is relative to the root: by a filter such as
-    /// `git-crypt`, or by other line endings. Its Git attributes decide that. Fails if Git cannot be run.
+    /// Returns how its Git attributes make a checkout change the file at `path`, which is relative to the root, such as
+    /// by a filter like `git-crypt` or by other line endings. Fails if Git cannot be run, or dies.
     pub(super) fn conversion(&self, path: &str) -> io::Result<CheckoutConversion> {
         if let Some(known) = locked(&self.conversions).get(path) {
             return Ok(*known);

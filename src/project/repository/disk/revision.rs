@@ -344,7 +344,7 @@ impl Revision {
     }
 
     /// Returns the sorted paths of the files that a checkout of this revision has. Unlike [`Self::files`], it includes
-    /// submodules and links to stack files, and leaves out what a sparse checkout lacks.
+    /// the files of checked-out submodules and some links, and leaves out what a sparse checkout lacks.
     pub(crate) fn files_with_submodules(&self) -> io::Result<Vec<String>> {
         let mut files = self.files()?;
         let links = self.entries()?.all().filter(|(_, entry)| entry.kind == EntryKind::Link);
@@ -402,8 +402,8 @@ impl Revision {
         self.later.tree_of(&self.root).is_some() && self.is_compared_by_git()
     }
 
-    /// Returns the differences between this tree and `later`, the tree that it is compared with. If that is the work
-    /// tree, Git compares the index in its place, so unstaged edits are left out.
+    /// Returns the differences between this tree and `later`, or `HEAD` if this tree is shown. Between a commit and the
+    /// work tree, Git compares the index in place of the latter, so unstaged edits are left out.
     pub fn staged(&self) -> &TreeChanges {
         self.staged.get_or_init(|| {
             // A *shown* tree is checked in place of the work tree, as in a hook. It is compared with `HEAD` instead.
@@ -480,7 +480,7 @@ impl Revision {
                 if let Some(reason) = unreadable.first() {
                     return Err(io::Error::other(format!("cannot read {reason}")));
                 }
-                // These files are not in Git, so they have no hashes.
+                // These files come from the disk, so they have no hashes.
                 let entry = TreeEntry { kind: EntryKind::File, hash: Arc::default() };
                 Some(files.into_iter().map(|path| (path, entry.clone())).collect())
             }
@@ -882,7 +882,7 @@ impl Files for Revision {
         match self.origin(path)? {
             Origin::Commit(name) => self.size_in_checkout(&name),
             Origin::Directory(path) => Disk.size(&path),
-            // Git does not store this file, as with an ignored one, so only the later tree has it.
+            // This revision lacks the content, as for an ignored file, so the later tree's version counts.
             Origin::Disk(path) => self.later.size(&path),
             Origin::Submodule(submodule, path) => submodule.size(&path),
             Origin::Missing => Err(ErrorKind::NotFound.into()),

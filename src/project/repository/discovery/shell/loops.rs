@@ -138,7 +138,7 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Interprets `while head; do body; done`, and returns a state for each path through it. `while read name` runs
-    /// once per line of its input, and other loops run once.
+    /// once per line if its input is known, and other loops run once.
     pub(super) fn run_while_loop(
         &mut self,
         state: ShellState,

@@ -34,7 +34,7 @@ pub(super) fn distinct(states: Vec<ShellState>) -> Vec<ShellState> {
     }
 
     // A *choice* is what a path has taken from a long list, such as one file for `customers/$1.env`. Paths with
-    // different choices are different deploys, so each choice raises the limits, up to the limit on env files.
+    // different choices are different deploys, so many choices raise the limits, up to the limit on env files.
     let choices: FxHashSet<_> = states.iter().map(|it| &it.choices).collect();
     let choice_count = choices.len().min(Limit::EnvFiles.most());
     let join_above = MAX_STATES.max(USUAL_PER_CHOICE * choice_count);
@@ -61,7 +61,7 @@ pub(super) fn distinct_arms(mut states: Vec<ShellState>) -> Vec<ShellState> {
     distinct(states)
 }
 
-/// Returns the variable to which a long `case` gives a different value in each arm, as in
+/// Returns the variable to which a long `case` gives many different values, as in
 /// `a) STACK=shop;; b) STACK=blog;; …`. Such a `case` is called a *table*. `states` are the paths after it.
 ///
 /// The caller keeps these paths apart, since joining them would make the variable unknown.
@@ -116,7 +116,7 @@ fn first_of_each_choice(states: Vec<ShellState>, most: usize) -> Vec<ShellState>
         for other in dropped.get(&choice).into_iter().flatten() {
             state.intersect(other);
         }
-        // With this mark, a later deploy reports that the script was not fully followed.
+        // With this mark, a later deploy outside documentation reports that the script was not fully followed.
         state.stands_for_dropped_paths |= drops_running_path;
     }
     kept
@@ -176,15 +176,15 @@ fn join_most_similar(states: &mut Vec<ShellState>) -> bool {
 }
 
 /// Counts the useful values that would become unknown if two paths through a script were joined into one. Returns
-/// `None` if they must stay apart, because they lead to different deploys.
+/// `None` if they must stay apart, because they may lead to different deploys.
 fn loss(one: &ShellState, other: &ShellState) -> Option<usize> {
     const SWITCHES: [&str; 7] = ["", "0", "1", "yes", "no", "true", "false"];
 
-    // They must agree in everything but their variables, such as in their directory and their env files.
+    // They must agree in their surroundings, such as their directory and their env files.
     if !one.has_surroundings_of(other) {
         return None;
     }
-    // Both have exited, so no command reads their variables.
+    // Both have exited, so the following commands don't read their variables.
     if one.flow == ShellFlow::Ended {
         return Some(0);
     }
@@ -192,7 +192,7 @@ fn loss(one: &ShellState, other: &ShellState) -> Option<usize> {
     let mut loss = 0;
     for name in differing_variables(one, other) {
         for value in [one, other].map(|it| it.variables.get(name).unwrap_or_default()) {
-            // This variable selects a stack file.
+            // Assume that this variable selects a stack file.
             if value.contains(".yml") || value.contains(".yaml") {
                 return None;
             }

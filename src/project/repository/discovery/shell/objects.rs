@@ -169,8 +169,8 @@ impl ShellInterpreter<'_, '_> {
         self.record_action(state, ObjectAction::CreateNetwork(network));
     }
 
-    /// Records the `docker volume create` with these `arguments` if it mounts an NFS or SMB share with the `local`
-    /// driver. Such a volume exists only on the node that runs the command, although its files seem to be shared.
+    /// Records the `docker volume create` with these `arguments` if it mounts a network file system, such as NFS, with
+    /// the `local` driver. Such a volume exists only on the node that creates it, although its files seem to be shared.
     fn record_volume(&mut self, state: &ShellState, arguments: &[String]) {
         // Without the option, the driver is `local` too.
         let is_local = options(arguments, &["-d", "--driver"]).iter().all(|it| it == "local");
@@ -226,7 +226,7 @@ impl ShellInterpreter<'_, '_> {
             action,
             target: state.run_state.target(),
             run: facts.run.clone(),
-            // This is the number of deploys that the run has made so far.
+            // This places the command after the deploys that the run has made so far.
             position: last_deploy.map_or(0, |it| it.position + 1),
             branches: state.run_state.branches.clone(),
         });

@@ -67,10 +67,10 @@ pub(in crate::repository::discovery) fn run_with_all_options(
 
 impl ShellInterpreter<'_, '_> {
     /// Returns the states that follow a loop which might parse options, such as `while getopts …`. It started in
-    /// `before`, and one iteration has led to `after`, which has a state for each option.
+    /// `before`, and its body has led to `after`, which has a state for each option.
     ///
-    /// A script with such a loop is interpreted twice. The first time, the states stay as they are. The second time,
-    /// they are joined into one that stands for all combinations of options.
+    /// The states stay as they are, unless [`run_with_all_options`] is interpreting the script a second time. Then they
+    /// are joined into one that stands for all combinations of options.
     pub(super) fn after_option_loop(
         &mut self,
         before: &ShellState,

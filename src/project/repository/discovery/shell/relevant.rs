@@ -31,8 +31,9 @@ pub(super) struct VariableMentions {
 impl VariableMentions {
     /// Scans the `text` of a script for the variables that can affect what it deploys, without parsing it.
     ///
-    /// These are the variables in *marked* lines, which have one of the [`MARKS`], such as `docker` or `cd `, or name a
-    /// renderer such as `envsubst`. Assignments are collected too, so that [`Self::add_to`] can follow them.
+    /// These are the variables in *marked* lines, which have one of the [`MARKS`], such as `docker` or `cd `, name a
+    /// renderer such as `envsubst`, call a function of the script, or continue a marked line. Assignments are collected
+    /// too, so that [`Self::add_to`] can follow them.
     pub(super) fn of(text: &str) -> Self {
         static MARK: LazyLock<Option<AhoCorasick>> =
             LazyLock::new(|| AhoCorasick::new(MARKS.into_iter().chain(renderers())).ok());

@@ -352,6 +352,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
 
     /// Applies the redirections of a command. `< FILE` or a here-document becomes the input of the returned state. The
     /// target of the last `>` or `>>` is returned beside it, for [`Self::deliver`] to write after the command.
+    /// For a `>>` to a stack file, that is `/dev/null`.
     pub(super) fn redirected(
         &mut self,
         mut state: ShellState,
@@ -404,7 +405,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
     }
 
     /// Sends what a command has `printed` to its destination: the `output_file` of its `>` or `>>`, or else the state's
-    /// output, from which a pipe or a `$(…)` takes it.
+    /// output, if something such as a pipe or a `$(…)` receives it.
     pub(super) fn deliver(
         &mut self,
         state: &mut ShellState,
@@ -492,7 +493,7 @@ impl<'w, 't> ShellInterpreter<'w, 't> {
                 if condition.is_empty() { taken } else { self.run_commands(taken, condition) };
             let files_printed_before = taken.first().map_or(0, |it| it.output.sources.len());
             let mut end_states = self.run_commands(taken, body);
-            // The `b` of `a || b` is an arm without a condition. In `cat a.yml || cat b.yml`, the second file is a
+            // An arm without a condition is the `b` of `a || b`. In `cat a.yml || cat b.yml`, the second file is a
             // fallback for the first, so the two must not be read as one text.
             if condition.is_empty() {
                 separate_fallback(&mut end_states, files_printed_before);

@@ -45,7 +45,7 @@ pub(in crate::repository::discovery) enum CiRunner {
 
 impl CiRunner {
     /// Tells from the `runs-on` of a workflow job whether it runs on one of GitHub's machines, whose labels are like
-    /// `ubuntu-latest`, `macos-15` or `ubuntu-24.04-arm`. Any other runner is self-hosted, and can be a swarm node.
+    /// `ubuntu-latest`, `macos-15` or `ubuntu-24.04-arm`. Any other runner is assumed to be self-hosted.
     pub(in crate::repository::discovery) fn of(runs_on: &Node) -> Self {
         let is_version = |word: &str| {
             matches!(word, "latest" | "slim")

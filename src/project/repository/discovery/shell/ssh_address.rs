@@ -4,7 +4,7 @@ use crate::repository::discovery::base::path;
 use crate::repository::discovery::shell::docker::{options, ssh_destination};
 
 /// Returns the login and the machine of the `ssh` in `words`, such as `deploy@example.org:2222`. It can have unknown
-/// parts. Returns `None` if that address alone might not reach the machine.
+/// parts. Returns `None` if there is no `ssh`, or that address alone might not reach the machine.
 pub(super) fn of_command(words: &[String]) -> Option<String> {
     let destination = ssh_destination(words)?;
     let is_ssh = |word: &String| path::name(word) == "ssh";

@@ -297,8 +297,8 @@ impl ShellState {
             && self.output == other.output
     }
 
-    /// Lets this state stand for an `other` path through the script too. It keeps only the exact values (`literals`)
-    /// and the records of earlier commands that both paths have, and takes on the doubts of either.
+    /// Lets this state stand for an `other` path through the script too. In general, it keeps only what holds for both,
+    /// such as exact values (`literals`) and removed stacks. `variables`, `given` and `others` stay as they are.
     pub(super) fn intersect(&mut self, other: &Self) {
         self.unexported.0.intersect(&other.unexported.0);
         self.dropped_by_sudo.0.intersect(&other.dropped_by_sudo.0);
