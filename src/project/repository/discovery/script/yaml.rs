@@ -117,8 +117,8 @@ pub(super) fn find_deploys_in_jobs(
 
 /// Records the deploys in the jobs of one GitLab `pipeline`.
 ///
-/// A job has a *variant* for each set of variables with which it can run, such as each row of `parallel:matrix`. Each
-/// is interpreted by itself, because it can deploy another stack.
+/// A job has a *variant* for each set of variables with which it can run, such as each combination of
+/// `parallel:matrix`. Each is interpreted by itself, because it can deploy another stack.
 fn read_jobs(
     world: &DiscoveryFiles,
     script: &ScriptFile,
@@ -228,8 +228,8 @@ impl<'r, 't> Reader<'r, 't> {
             return;
         }
 
-        // A job that writes a `.env` and never loads it is reported. So a step that may write one counts too, and so
-        // does each later step, which may load it.
+        // A job that writes a `.env` and never loads it can be reported. So a step that may write one counts too, and
+        // so do the steps after such a write, until one may have loaded the file.
         let concerns_dotenv = |text| {
             matches!(key, "run" | "script") && self.facts.dotenvs.depend_on(&self.facts.run, text)
         };
@@ -241,7 +241,7 @@ impl<'r, 't> Reader<'r, 't> {
                 self.run_strings(vec![(node, text)], scope);
             }
             Value::List(items) => {
-                // A list has steps, or the words of one command, or the lines of a script.
+                // A list is taken for steps, the words of one command, or the lines of a script.
                 let has_only_scalars =
                     items.iter().all(|it| it.as_map().is_none() && it.as_list().is_none());
                 if !has_only_scalars {
@@ -335,7 +335,7 @@ impl<'r, 't> Reader<'r, 't> {
         {
             return;
         }
-        // Like any program, an action may read a `.env` that an earlier step has written.
+        // Like a program, an action may read a `.env` that an earlier step has written.
         let program = action.split('@').next().unwrap_or_default();
         if !program.is_empty() {
             self.facts.start_program(program, &[]);
@@ -438,8 +438,8 @@ impl<'r, 't> Reader<'r, 't> {
                 _ => self.child(index, &entry.node, scope, key),
             }
 
-            // Mark the deploys whose result a CI job never checks. GitHub lists its jobs under `jobs`. Drone and
-            // Woodpecker have one job in a file, and its `steps` are at the top level.
+            // Mark the deploys whose result a CI job never checks. GitHub lists its jobs under `jobs`. In Drone and
+            // Woodpecker, the `steps` at the top level count as one job.
             let is_job = match self.route.len() {
                 0 => key == "steps",
                 1 => name == "jobs",
@@ -592,8 +592,8 @@ impl<'r, 't> Reader<'r, 't> {
     ///
     /// `map` is a step that uses `action`, or else the arguments of the module `key`.
     fn record_unknown_step(&mut self, map: &Map, action: &str, key: &str, scope: &CommandScope) {
-        // In a playbook, where `has_final_values` holds, a module gets its file as `path`. One that also has `regexp`,
-        // such as `replace`, is recorded elsewhere as an edit.
+        // In a playbook, where `has_final_values` holds, a mapping with `path` is taken for a module's arguments. If it
+        // also has `regexp`, as for `replace`, `record_module_writes` records an edit instead.
         let is_unread_module =
             || scope.has_final_values && map.get("path").is_some() && map.get("regexp").is_none();
         let (program, inputs) = match map.get("with").and_then(Node::as_map) {
@@ -604,7 +604,7 @@ impl<'r, 't> Reader<'r, 't> {
         // Actions and modules that are known only to read their files, such as `stat`, change nothing.
         let Some(program) = program.filter(|it| !only_reads(it, &[""])) else { return };
 
-        // Under one of `KEYS`, such as `stack_file`, the file is deployed and not changed.
+        // Assume that a file under one of `KEYS`, such as `stack_file`, is deployed and not changed.
         let inputs = inputs
             .entries
             .iter()
@@ -618,14 +618,14 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
-    /// Records the files that a GitHub `action` creates or edits. Its code is not known, so its name and those of its
+    /// Records the files that a GitHub `action` creates or edits. Its code is not read, so its name and those of its
     /// `inputs` decide.
     fn record_action_writes(&mut self, action: &str, inputs: &Node, state: &ShellState) {
         // A write records only the path of its script, so any line will do.
         let place = ScriptSource::line_of(self.path, 1);
         for input in inputs.as_map().into_iter().flat_map(|it| &it.entries) {
             let value = replace_template_expressions(input.node.as_text().unwrap_or_default());
-            // An input such as `output_file` names a file that the action creates, from unknown sources.
+            // An input such as `output_file` is taken to name a file that the action creates, from unknown sources.
             if input.key.text.contains("output") {
                 self.facts.made(&place, state.source(&value), ProgramOutput::default());
             }
@@ -651,8 +651,8 @@ impl<'r, 't> Reader<'r, 't> {
         }
     }
 
-    /// Records the login to a registry that a GitHub `action` makes with these `inputs`, if any. It shows that the
-    /// registry is private, and whether the password that a deploy sends to the swarm expires.
+    /// Records the login to a registry that a GitHub `action` makes with these `inputs`, if any. It suggests that the
+    /// registry is private, and shows whether the password that a deploy sends to the swarm expires.
     fn record_login(&mut self, action: &str, inputs: Option<&Node>, scope: &CommandScope) {
         let input = |name: &str| {
             let text = replace_template_expressions(&scalar(inputs?.get(name)?)?);
@@ -739,7 +739,7 @@ impl<'r, 't> Reader<'r, 't> {
     fn read_known_action(&mut self, action: &DeployAction, inputs: &Node, scope: &CommandScope) {
         let files =
             input(inputs, &[action.files_input]).unwrap_or_else(|| action.default_files.to_owned());
-        // With any `mode` but `swarm`, the action starts the files with Compose. An unknown mode may be `swarm`.
+        // If the action has a `mode`, any but `swarm` starts the files with Compose. An unknown mode may be `swarm`.
         let mode = input(inputs, action.mode_input.as_slice());
         let runs_compose = mode.is_some_and(|it| {
             placeholder::is_known(&it) && !it.trim().eq_ignore_ascii_case("swarm")
@@ -936,8 +936,8 @@ fn deploys_unnamed_file(action: &str, inputs: Option<&Node>) -> bool {
     }
 }
 
-/// Whether the `text` of a step has a command that can affect a deploy in a later step, such as a login, a build or a
-/// `docker stack rm`. Such a step must be interpreted although it deploys nothing itself.
+/// Whether the `text` of a step seems to have a command that prepares a later deploy, such as a login, a build or a
+/// `docker stack rm`. Such a step must be interpreted even if it deploys nothing itself.
 fn prepares_deploy(text: &str) -> bool {
     const SETUP_COMMANDS: [&str; 9] = [
         "docker login",

@@ -327,7 +327,7 @@ fn shift(state: &mut ShellState) {
     state.variables.insert("@", all.split_once(' ').map_or("", |(_, rest)| rest));
 }
 
-/// Interprets `shift` in a script whose caller is not known, so that its arguments are placeholders.
+/// Interprets `shift` while the arguments are placeholders, as in a script whose caller is not known.
 ///
 /// After `stage=$1; shift; name=$1`, the two variables must not share a placeholder, or the stage that selects a file
 /// would also name the stack. So the placeholders in existing values are renumbered: `$2` becomes `$1`, and `$1` gets a

@@ -194,7 +194,7 @@ fn state_of_callee(
         state.variables.insert(&name, &value);
     }
 
-    // Such a wrapper may drop or change variables, so their exact values are not certain.
+    // A wrapper such as `su` may drop or change variables, so their exact values are not certain.
     if variables == WrapperEnvironment::Unknown {
         state.forget_literals();
     }

@@ -36,7 +36,7 @@ impl<'a> DockerCall<'a> {
         let remote = ssh_destination(wrappers);
 
         // Returns a variable as the client sees it. An assignment such as `env DOCKER_HOST=…` wins over the variables
-        // that the script exports, which `ssh` doesn't pass on at all. An empty value counts as unset.
+        // that the script exports, which `ssh` is assumed not to pass on. An empty value counts as unset.
         let variable = |name: &str| {
             let assigned = wrappers.iter().find_map(|it| it.strip_prefix(name)?.strip_prefix('='));
             let is_exported = remote.is_none() && state.given.contains(name);
@@ -145,7 +145,7 @@ impl<'a> DockerCall<'a> {
         for (option, file) in
             [("--tlscacert", "ca.pem"), ("--tlscert", "cert.pem"), ("--tlskey", "key.pem")]
         {
-            // An explicit option wins over the file with Docker's default name in that directory.
+            // An option with a known value wins over the file with Docker's default name in that directory.
             let path = self.known_option(option).or_else(|| Some(format!("{}/{file}", directory?)));
             tls.extend(path.map(|it| format!("{option}={it}")));
         }

@@ -83,7 +83,7 @@ impl ShellInterpreter<'_, '_> {
         // With other content, as from `echo "  replicas: 2"`, the source files alone don't show what Docker gets.
         let can_join = printed.text_besides_sources() != AddedText::Content;
         let earlier = can_join.then(|| self.facts.just_written(state, file)).flatten();
-        // Without an earlier write of YAML to continue, the appended YAML follows text that we don't know.
+        // Appended YAML that is not joined to an earlier write of YAML counts as following unknown text.
         let Some(earlier) = earlier.filter(|it| has_yaml(it.content)) else {
             return ProgramOutput { has_unread_start: has_yaml(&printed), ..printed };
         };

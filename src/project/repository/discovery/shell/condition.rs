@@ -8,8 +8,8 @@ use crate::repository::discovery::shell::run::ShellInterpreter;
 use crate::repository::discovery::shell::state::ShellState;
 
 impl ShellInterpreter<'_, '_> {
-    /// Evaluates `head`, the condition of an `if`, such as `[ "$STAGE" = prod ]`. Returns `None` if the result is not
-    /// known until the deploy, so that the caller follows both branches.
+    /// Evaluates `head`, the condition of an `if`, such as `[ "$STAGE" = prod ]`. Returns `None` for an unknown result
+    /// or an unsupported form, so that the caller follows both branches.
     pub(super) fn holds(&mut self, state: &mut ShellState, head: &[ShellCommand]) -> Option<bool> {
         let words = self.test(state, head)?;
         let is_negated = words.first().is_some_and(|it| it == "!");

@@ -158,7 +158,7 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Records whether the script computes a variable itself, as in `HOST=$(hostname)`, so that the user need not
-    /// provide it. `right` is the unexpanded value. Only the last assignment in a script or CI job counts.
+    /// provide it. `right` is the unexpanded value. A later assignment in the script or CI job replaces the record.
     fn track_computed_variable(&mut self, name: &str, right: &str) {
         let entry = (self.facts.run.clone(), name.to_owned());
         self.facts.computed_variables.retain(|it| *it != entry);
@@ -192,8 +192,9 @@ impl ShellInterpreter<'_, '_> {
         }
     }
 
-    /// Returns the value of a variable for an expansion such as `$TAG`. If the script has not set it, the result is a
-    /// placeholder, and the name is added to `inputs`, the variables that the script expects from its caller.
+    /// Returns the value of a variable for an expansion such as `$TAG`. If `state.variables` lacks it, the result is a
+    /// placeholder, or a directory for a name such as `PWD`. A name like `TAG` is then added to `inputs`, the variables
+    /// that the script is taken to expect from its caller.
     pub(super) fn read(&mut self, state: &ShellState, name: &str) -> String {
         // `$*` has the same words as `$@`.
         if let Some(value) = state.variables.get(if name == "*" { "@" } else { name }) {
@@ -210,8 +211,8 @@ impl ShellInterpreter<'_, '_> {
             // The commands of a GitLab job can also be in an included file with any name.
             let is_in_gitlab_job = self.place.path.contains("gitlab")
                 || (self.facts.calls.is_empty() && self.facts.run.starts_with(gitlab::PIPELINE));
-            // There, a variable that is not one of GitLab's own `CI_…` must come from the project's settings. GitLab
-            // passes all of those, so the job may have more variables than it reads.
+            // There, assume that a variable other than GitLab's `CI_…` comes from the project's settings. Those may
+            // give the job more variables than it reads.
             self.has_more |= is_in_gitlab_job && !name.starts_with("CI_");
         }
 

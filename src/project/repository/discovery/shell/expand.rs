@@ -89,7 +89,7 @@ impl ShellInterpreter<'_, '_> {
         for word in words {
             // A CI system fills in expressions such as `${{ matrix.stack }}` before the shell sees the word.
             let word = self.resolved(state, word.as_ref());
-            // Brace expansion needs a comma. It copies the word for each choice, so a huge word is left alone.
+            // Only braces with a comma are expanded. That copies the word for each choice, so a huge one is left alone.
             let may_have_braces = word.len() <= MAX_BRACES && word.contains(',');
             let alternatives =
                 if may_have_braces { &braces(&word) } else { std::slice::from_ref(&word) };
@@ -382,7 +382,8 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Returns the value of `${name:-word}`. `set` is the value that the script has given the variable. Without one,
-    /// the caller can still supply it, so the result is a placeholder that carries the default.
+    /// the caller can still supply it, so the result is a placeholder, which carries the default if that is known. An
+    /// empty value counts as none.
     fn or_default(
         &mut self,
         state: &mut ShellState,
@@ -416,7 +417,7 @@ impl ShellInterpreter<'_, '_> {
                     &placeholder::display_with_wildcards(&it.path).replace('*', "_"),
                 )
             }
-            // After a filter such as `grep`, the output is only an excerpt, and not the content of the file.
+            // After a filter such as `cut`, the output counts as an excerpt, and not as the content of the file.
             Some(it) if printed.is_changed => placeholder::excerpt(&it.path),
             Some(it) => placeholder::content(&it.path),
             None => return placeholder::unknown(),

@@ -157,8 +157,8 @@ impl ExportedEnvironment {
         combined
     }
 
-    /// Returns the environment that supplies each variable of the stack `files`, or `None` if it has no single known
-    /// value.
+    /// Returns the environment that supplies each variable of the stack `files`, or `None` if its uses get different
+    /// values, or its value can change on the way to Docker.
     ///
     /// Each file has its text, and the commands that render it before the deploy, such as `envsubst`. A variable that
     /// none of them replaces is supplied by `self`, the environment of the deploy.

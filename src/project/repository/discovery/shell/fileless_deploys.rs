@@ -25,7 +25,7 @@ impl ShellInterpreter<'_, '_> {
         let program = words.get(without_wrappers(words).start).map_or("", |it| path::name(it));
         // `xargs` can add the `-c` options.
         let gets_more_words = words.iter().any(|it| path::name(it) == "xargs");
-        // This excludes `echo docker stack deploy`, but not an unknown program such as `$DOCKER`.
+        // This excludes `echo docker stack deploy`, but not a program with an unknown name, such as `$DOCKER`.
         let is_run = runs_docker(words) || gets_more_words || !placeholder::is_known(program);
 
         let (known_names, unknown_words): (Vec<&str>, Vec<&str>) =
@@ -35,7 +35,7 @@ impl ShellInterpreter<'_, '_> {
         let may_be_title = unknown_words.is_empty()
             && !gets_more_words
             && detect_script_format(&self.place.path) == Some(ScriptFormat::Yaml);
-        // The command takes one name, so more words are prose, as in `docker stack deploy has failed`.
+        // The command takes one name, so more known words suggest prose, as in `docker stack deploy has failed`.
         let is_sentence = known_names.len() > 1 || may_be_title;
 
         if is_run && !is_sentence && arguments.value("--help").is_none() {

@@ -263,11 +263,11 @@ fn is_in_place_option(word: &str) -> bool {
     word.starts_with("-i") || word.starts_with("--in")
 }
 
-/// Returns the last of the arguments `words` of an unknown `program` with a final `/`, if it can be a directory whose
-/// files the program changes, as `stacks` is in `some-tool stacks`.
+/// Returns the last of the arguments `words` of an unknown `program`, with a `/` appended, if it can be a directory
+/// whose files the program changes, as `stacks` is in `some-tool stacks`.
 fn directory_to_change(program: &str, words: &[String]) -> Option<String> {
     let last = words.last()?;
-    // Most tools only read `.`, unless they get an option such as `--fix`.
+    // Assume that a tool only reads `.`, unless it gets an option such as `--fix`.
     if is_current_directory(last) {
         return asks_to_write(words).then(|| "./".to_owned());
     }
@@ -297,7 +297,7 @@ fn split_edit<'w>(
         .filter(|it| is_in_place && (!placeholder::is_known(it) || path::is_temporary(it)));
     let mut command = vec![program.to_owned()];
     let operands: Vec<_> = match EditorArguments::read(program, words).filter(|_| is_in_place) {
-        // For `sed` and `perl`, it is known which words are options and scripts.
+        // For `sed -i` and `perl -i`, it is known which words are options and scripts.
         Some(arguments) => {
             command.extend(arguments.in_pipeline());
             arguments.files.iter().map(|it| &words[*it]).collect()

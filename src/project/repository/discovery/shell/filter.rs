@@ -444,7 +444,7 @@ fn extended(pattern: &str) -> String {
                 None => {}
             },
             '(' | ')' | '{' | '}' | '|' | '+' | '?' => done.extend(['\\', it]),
-            // `$` is an anchor only at the end of the pattern, or of a group as in `$\)`. In `$TAG`, it is literal.
+            // `$` stays an anchor at the end of the pattern, and before a `\`, as in `$\)`. In `$TAG`, it is literal.
             '$' if rest.as_str().starts_with(|it| it != '\\') => done.extend(['\\', it]),
             _ => done.push(it),
         }

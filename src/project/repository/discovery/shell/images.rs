@@ -118,13 +118,13 @@ fn built_image(service: &Node) -> Option<&str> {
 /// Reads the arguments of `docker build`. If they might push the image, it counts as pushed, so that it is not wrongly
 /// reported as missing from the registry.
 fn build_command(words: &[String]) -> BuildCommand {
-    // Any option that is not known to be a switch is assumed to take the next word as its value.
+    // An option without `=` is assumed to take the next word as its value, unless it is a known switch.
     let takes_value =
         |it: &&str| it.starts_with('-') && !it.contains('=') && !SWITCHES.contains(it);
     let with_value: Vec<&str> = words.iter().map(String::as_str).filter(takes_value).collect();
 
-    // The build has one context, so a further word, as in `docker build $FLAGS .`, holds options. The context is the
-    // last word that is known, or has a default.
+    // The build has one context, so a further word, as in `docker build $FLAGS .`, is taken to hold options. The
+    // context is the last word that is known, or has a default.
     let mut paths = positionals(words, &with_value);
     let has_unknown_options = paths.len() > 1;
     paths.retain(|it| placeholder::settled(it).is_some());
@@ -135,7 +135,7 @@ fn build_command(words: &[String]) -> BuildCommand {
         file: options(words, &["-f", "--file"]).pop(),
         target: options(words, &["--target"]).pop(),
         arguments: options(words, &["--build-arg"]),
-        // `--output type=registry` pushes too.
+        // Any `--output` counts, because `type=registry` pushes too.
         pushes: has_unknown_options
             || words.iter().any(|it| it.starts_with("--push"))
             || !options(words, &["-o", "--output"]).is_empty(),

@@ -41,7 +41,8 @@ pub(super) enum LoadedTextUse {
 
 impl ShellInterpreter<'_, '_> {
     /// Calls `load` with each file of the repository that a script can mean when it loads variables, and returns all
-    /// resulting states. For example, `. "$STAGE.env"` can mean `prod.env` or `test.env`.
+    /// resulting states. For example, `. "$STAGE.env"` can mean `prod.env` or `test.env`. If there is no such file,
+    /// the one resulting state treats it as absent.
     ///
     /// `written` has the path as the script gives it. `exports` means that all variables of the file are exported, as
     /// after `set -a`.
@@ -81,9 +82,9 @@ impl ShellInterpreter<'_, '_> {
     }
 
     /// Whether the path `written`, which a script loads variables from, matches a `file` only because it matches every
-    /// file in its directory. For example, `./$ENV_FILE` and `$SCRIPT_DIR/$1` match the Makefile.
+    /// file in its directory. For example, `./${ENV_FILE:-.env}` matches the Makefile if there is no `.env`.
     fn is_matched_by_chance(&self, written: &str, state: &ShellState, file: &str) -> bool {
-        // That can only happen if the whole name of the file is a variable.
+        // This is checked only if the whole name of the file is one variable.
         let default = match placeholder::parts(written)[..] {
             [StringPart::Variable(_, default)] => default,
             [.., StringPart::Known(folder), StringPart::Variable(_, default)]
@@ -94,8 +95,8 @@ impl ShellInterpreter<'_, '_> {
             _ => return false,
         };
         let folder = path::folder(file);
-        // The root, the script's directory and the working directory have all kinds of files, unlike the one in
-        // `envs/$1`.
+        // Assume that the root, the script's directory and the working directory have all kinds of files, unlike the
+        // one in `envs/$1`.
         let is_general_folder = folder.is_empty()
             || folder == path::folder(&self.place.path)
             || state.folders.iter().any(|it| it == folder);
@@ -183,8 +184,8 @@ impl ShellInterpreter<'_, '_> {
         let earlier_deploys = self.facts.deploys.len();
         let earlier_functions = self.functions.len();
         let (mut states, unfollowed_offset) = self.run_sourced(state, &parsed.commands);
-        // The file is also interpreted by itself, and then lacks this script's variables. If it deploys here, or its
-        // functions do later, that attempt must not be reported as a deploy with unknown files.
+        // The file may also be interpreted by itself, and then lacks this script's variables. If it deploys named files
+        // here, or its functions do later, that attempt must not be reported as a deploy with unknown files.
         if self.facts.has_named_files_after(earlier_deploys) {
             self.facts.helper_runs.insert(file.path.clone());
         }
@@ -225,8 +226,8 @@ impl ShellInterpreter<'_, '_> {
 
     /// Interprets the `commands` of a sourced file, and returns a state for each path through them.
     ///
-    /// Also returns the byte offset of the first simple command after which unknown variables may be set, such as
-    /// `eval "$(some-tool)"`.
+    /// Also returns the byte offset of the first top-level simple command after which unknown variables may be set,
+    /// such as `eval "$(some-tool)"`.
     fn run_sourced(
         &mut self,
         state: ShellState,
@@ -450,7 +451,7 @@ impl ShellState {
     /// as after `set -a`. `need` says whether the script requires the file.
     fn miss_file(&mut self, written: &LoadedFile, exports_all: bool, need: FileNeed) {
         let path = self.absent_env_file(&written.path);
-        // A file such as `/etc/profile` is assumed to have no variables for the stack.
+        // Without `exports_all`, a file such as `/etc/profile` is assumed to have no variables for the stack.
         if !exports_all && is_foreign_library(&written.path, path.as_deref()) {
             return;
         }
@@ -555,8 +556,8 @@ impl ShellState {
         }
     }
 
-    /// Returns the value in one line of an env file, if Compose reads one and a shell does not disagree. `readings` has
-    /// the line as each of them reads it, with Compose first.
+    /// Returns the value in one line of an env file, if Compose reads one without `$(`, and a shell does not disagree.
+    /// `readings` has the line as each of them reads it, with Compose first.
     fn agreed_value(&self, readings: &[Reading], budget: &ScriptBudget) -> Option<UnexpandedValue> {
         let value_of =
             |reading: &Reading| self.evaluate(&UnexpandedValue(reading.assignment.text.clone()?));
@@ -599,7 +600,7 @@ impl ShellState {
                 Some((name, value)) => {
                     self.export_from_file(name, &file.path, Some(&UnexpandedValue::literal(value)));
                 }
-                // A bare name exports the variable if the script has set it.
+                // A bare name is exported only if `variables` has a value for it.
                 None if self.variables.get(word).is_some() => self.give(word),
                 None => {}
             }
