@@ -421,7 +421,7 @@ fn resolve_deploys<'f>(
         }
     }
 
-    // A command is not reported if the settings exclude its script or its file.
+    // A command is not reported as lost if the settings exclude its script or its file.
     let wanted = unresolved.iter().filter(|it| !unread_deploys::is_excluded(it, declarations));
     let unresolved_lines: BTreeSet<_> = wanted.map(|it| (&it.path, it.line)).collect();
     let lost = unresolved_lines.difference(&lines_with_file);
@@ -508,7 +508,7 @@ fn started_files(world: &DiscoveryFiles, facts: &ScriptFacts) -> BTreeMap<String
         let paths: Vec<_> = source.folders.iter().map(|it| path::join(it, &written)).collect();
         let mut found = world.find(&source.folders, &source.path, SearchAmong::StackFiles);
         // `find` also matches by the end of a path, and a file of the same name elsewhere must not count. The exception
-        // is a path on a server, which can only be matched in that way, if just one file fits.
+        // is a path on a server or in an unknown directory, if just one file fits.
         let is_copy =
             found.len() == 1 && paths.first().is_some_and(|it| written_files::is_outside(it));
         found.retain(|it| is_copy || paths.contains(&it.path));
@@ -601,8 +601,8 @@ fn linked_file(world: &DiscoveryFiles, file: &str) -> Option<String> {
     if may_be_link { link_target(&tree.root, file).filter(|it| it != file) } else { None }
 }
 
-/// Turns a guessed `stack` into a discovered one. If its last file has a comment such as
-/// `# docker stack deploy -c web.yml shop`, the stack takes that name, and counts as documented instead of guessed.
+/// Turns a guessed `stack` into a discovered one. If a comment in its last file deploys that file, as with
+/// `# docker stack deploy -c web.yml shop`, the stack counts as documented, and takes that name if it is valid.
 fn with_deploy_from_comment(world: &DiscoveryFiles, stack: StackDefinition) -> DiscoveredStack {
     let mut found = DiscoveredStack::from(stack);
     let Some(file) = found.stack.files.last() else { return found };
@@ -644,8 +644,8 @@ fn complete_stacks(
     for DiscoveredStack { stack, facts: own, .. } in stacks {
         own.method.source_code.clone_from(&source_code);
         own.method.builds = facts.builds.of_stack(own);
-        // A rule warns about an image that another script builds and never pushes. But `docker service update` in any
-        // script, even one that is not followed, may be how that image is released.
+        // A rule can warn about an image that another script builds and never pushes. But `docker service update` in
+        // any script, even one that is not followed, may be how that image is released.
         if !own.method.builds.unpushed_elsewhere.is_empty() && *has_service_update {
             own.method.builds.unpushed_elsewhere.clear();
         }

@@ -26,7 +26,8 @@ pub(crate) fn record(world: &DiscoveryFiles, stacks: &mut [DiscoveredStack]) {
 }
 
 /// Returns the variables that a stack uses, but that none of the jobs which deploy it sets. This can be known only for
-/// jobs on GitHub's own machines, so the result is `None` if any deploy runs elsewhere or might have any variable.
+/// jobs on GitHub's own machines. The result is `None` if there is nothing to check or no way to tell, as when a deploy
+/// runs elsewhere or might have any variable.
 ///
 /// `jobs` caches the variables that each deploy step has.
 fn never_set<'a>(

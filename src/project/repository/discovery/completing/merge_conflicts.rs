@@ -17,7 +17,7 @@ pub(crate) fn record(tree: &Tree, scripts: &[&ScriptFile], stacks: &mut [Discove
         scripts.iter().map(|it| (it.path.clone(), first_line(&it.text))).collect();
 
     for DiscoveredStack { stack, facts, .. } in stacks {
-        // No script runs for a stack that is only documented or guessed.
+        // No script is known to deploy a stack that is only documented or guessed.
         if facts.evidence != DeployEvidence::Deployed {
             continue;
         }
@@ -28,7 +28,7 @@ pub(crate) fn record(tree: &Tree, scripts: &[&ScriptFile], stacks: &mut [Discove
                 .or_insert_with(|| first_line(&tree.text(&file.path)?));
         }
 
-        // The name of a run starts with the path of its file, as in `Makefile deploy` or `deploy.py:12`.
+        // The name of a script's run starts with its path, as in `Makefile deploy` or `deploy.py:12`.
         let callers = facts.routes.iter().filter_map(|it| it.run.split([' ', ':']).next());
         let loaded = facts.method.loaded_env_files.files.iter().map(|it| it.path.as_str());
         for path in callers.chain(deployed_by(&stack.from)).chain(loaded) {

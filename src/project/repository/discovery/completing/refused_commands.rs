@@ -69,8 +69,8 @@ fn certain_refusal(tree: &Tree, ways: &[&DeployCommand]) -> Option<RefusedComman
     let lines: Vec<&str> = text.lines().skip(line.saturating_sub(1)).collect();
     let length = lines.iter().position(|it| !it.trim_end().ends_with('\\'))? + 1;
     let written = lines[..length].join(" ");
-    // An unknown option is wrong whatever the other arguments are. The other refusals depend on the number and the
-    // order of the words, which a variable such as `$FLAGS` can change.
+    // An unknown option is wrong whatever the other arguments are. The other refusals depend on the number, the order
+    // or the values of the words, which a variable such as `$FLAGS` can change.
     let is_confirmed = matches!(refusal, CommandRefusal::UnknownOption(_))
         || (has_literal_arguments(&written)
             // A file or a name that is blamed must also be in the text.

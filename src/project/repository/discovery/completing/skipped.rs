@@ -37,8 +37,8 @@ pub(crate) struct DiscoveryResults<'a, 't> {
 struct KnownDeploys {
     /// Whether the inputs of some deploy command were not found, so that it could use any file.
     has_unknown_source: bool,
-    /// Whether a script, a document or the settings name every stack. A file that none of them names is then unlikely
-    /// to be one.
+    /// Whether there are stacks, none of them is guessed, and no deploy command has an unknown source. Another file is
+    /// then unlikely to be a stack.
     are_all_found: bool,
     /// The directories that may have the base of a skipped production override, such as `compose.prod.yml`.
     above_overlays: BTreeSet<String>,
@@ -48,7 +48,7 @@ impl DiscoveryResults<'_, '_> {
     /// Returns the paths of the skipped files that a real deploy might still use. Skipping such a file leaves a gap in
     /// the check, whereas skipping a sample doesn't.
     ///
-    /// A file that probably is a whole stack gets the weight `Stack`, so that the report cannot claim success.
+    /// A file that probably is a whole stack gets the weight `Stack`, so that the summary counts it as not checked.
     pub(crate) fn possibly_deployed(
         &self,
         left_out: &[ExcludedStackFile],
@@ -92,7 +92,7 @@ impl DiscoveryResults<'_, '_> {
         ExcludedStackFile { path: file, reason }: &ExcludedStackFile,
         deploys: &KnownDeploys,
     ) -> bool {
-        // The file has something that means nothing to Compose, or is named for a swarm.
+        // The file has a strong sign of Swarm, such as an overlay network, or is named for a swarm.
         let is_for_swarm = self.world.stack_files.get(file).is_some_and(|it| needs_swarm(file, it));
         // With `discover = false`, only the stacks in the settings are checked, and the user may have forgotten one.
         let may_be_forgotten = self.declarations.are_complete_at(file);
@@ -100,22 +100,22 @@ impl DiscoveryResults<'_, '_> {
         match reason {
             // The user has ruled it out, or it has nothing to run.
             Reason::Excluded | Reason::NoServices => false,
-            // A command deploys it, together with a file that exists only at deploy time.
+            // A command deploys it, together with a file that is missing or is a template.
             Reason::MadeBase(_) => true,
             _ if may_be_forgotten && is_for_swarm => true,
             Reason::Sample => false,
-            // The file is not usable as it is, so its text decides: it must describe containers, and not be an example
-            // or a test.
+            // The file is not usable as it is. It counts if its text describes containers, and its path does not
+            // suggest an example or a test.
             Reason::Template | Reason::Unreadable => {
                 !self.context.purposes.is_illustration(file)
                     && has_containers(file, &self.world.stack_text(file))
             }
             // An override might be merged into a deploy, but the name `compose.override.yml` suggests local use.
             Reason::Override => is_for_swarm || !is_read_by_compose(file),
-            // The file has no hint of Swarm, but a stack needs none.
+            // The file has too few hints of Swarm, but a stack needs none.
             Reason::NoSign if may_be_forgotten => true,
-            // It is for Compose if it is a `compose.yml` that no deploy names, or if a stack beside it has its
-            // services, as after `swarm-plan convert`.
+            // It is taken to be for Compose if it is a `compose.yml` and all stacks seem to be found, or if it is named
+            // for Compose and a stack beside it has most of its services, as after `swarm-plan convert`.
             Reason::NoSign => {
                 let is_for_compose = (deploys.are_all_found && is_read_by_compose(file))
                     || self.has_version_for_swarm(file);
@@ -126,14 +126,14 @@ impl DiscoveryResults<'_, '_> {
     }
 
     /// Whether a deploy might use a file that was skipped because it seems to be for local development with Compose.
-    /// `is_for_swarm` says that it also has something that only Swarm reads, or is named for a swarm.
+    /// `is_for_swarm` says that it also has a strong sign of Swarm, or is named for a swarm.
     fn may_deploy_compose_file(
         &self,
         file: &str,
         is_for_swarm: bool,
         deploys: &KnownDeploys,
     ) -> bool {
-        // Among the stacks, a key such as `build` is its only sign of Compose, and might be a mistake.
+        // It is placed like the stacks, so a key that suggests Compose, such as `build`, might be a mistake.
         if self.is_kept_with_stacks(file) {
             return true;
         }

@@ -25,8 +25,9 @@ pub(crate) fn with_examples<'t>(tree: &'t Tree) -> BTreeSet<&'t str> {
     examples.map(|it| path::folder(it)).collect()
 }
 
-/// Completes a stack from the files around it. Adds its `.env` file, the variables that are always set, and the files
-/// that the deploy creates, which are not to be reported as missing.
+/// Completes a stack from the files around it. A guessed stack gets a nearby `.env` file. The given variables are
+/// limited to the used ones, and include those that are always set. Also records the files that scripts create, which
+/// are not to be reported as missing.
 ///
 /// `writes` has the commands that write files. `with_examples` has the directories with a file such as `.env.example`,
 /// which suggests that the deploy has more variables than the repository shows.

@@ -74,12 +74,12 @@ pub(crate) fn record(
     }
 }
 
-/// Whether nothing is known about what a deploy `command` deploys.
+/// Whether a deploy `command` is reported as not followed, and is not known to read any file of the repository.
 fn lacks_source(command: &DeployCommand, gaps: &[DeployGap], given_up: &[FileGap]) -> bool {
-    // A command can be reached in several ways, and is given up only if none leads to a stack file.
+    // A command can be reached in several ways. It is given up if none leads to a file, or if it exceeds a limit.
     let is_given_up =
         given_up.iter().any(|it| it.path == command.path && it.line == Some(command.line));
-    // Nor may it read another file of the repository, such as a template from which its input is made.
+    // It must not read any file of the repository, not even a template from which its input is made.
     let mut its_gaps =
         gaps.iter().filter(|it| it.script == command.path && it.line == command.line);
     is_given_up && its_gaps.all(|it| it.reads.is_empty())
@@ -103,7 +103,7 @@ fn deploy_of_generated_copy<'a>(
 }
 
 /// Decides which of the deploy commands that could not be followed hide a whole stack. Their gaps in `given_up` get the
-/// weight `Stack`, so that the report cannot claim success.
+/// weight `Stack`, so that the summary counts a stack that was not checked.
 ///
 /// The others probably deploy one of the discovered `stacks`, or of the `entries` in the settings, which are checked
 /// anyway. `unresolved` has the commands that led to no stack, and `gaps` the files that they read.
@@ -155,7 +155,7 @@ fn might_deploy(command: &DeployCommand, found: &DiscoveredStack) -> bool {
     };
     // `docker stack deploy -c "$1" "$2"` can deploy any stack.
     let is_generic = name.is_none() && passes_any_file(command);
-    // Any other command is attributed only to a stack that no known command deploys, and whose files it can name.
+    // Any other command is attributed only to a stack that no script or tool deploys, and whose files it can name.
     is_generic || (!has_own_command && command.paths().all(|it| fits_path(it)))
 }
 

@@ -65,7 +65,7 @@ pub(crate) fn record(
         found.facts.unknown.files =
             files_elsewhere(world, scripts, &submodules, found, &mut downloads);
 
-        // The real deploy may merge in more files if the stack is guessed, or a program generates the deployed file.
+        // The real deploy may merge in more files if the stack is guessed, or a script generates the deployed file.
         let may_be_part = may_be_part(found);
         let DiscoveredStack { stack, facts, .. } = found;
         let unknown = &mut facts.unknown;

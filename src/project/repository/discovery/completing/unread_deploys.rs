@@ -74,7 +74,7 @@ impl DeployOutcomes<'_> {
     /// Returns the script and the line of each command that deploys a stack which was not found, and has none of the
     /// known `names`. For example, a loop deploys `shop.yml` and `blog.yml`, and the repository has only the first.
     fn lines_with_lost_stack(&self, names: &FxHashSet<&str>) -> Vec<(&str, usize)> {
-        // If a command reads a skipped file, the report already lists that file.
+        // A command that reads a skipped file is accounted for by that file's entry in `left_out`.
         let skipped: FxHashSet<&String> = self.left_out.iter().map(|it| &it.path).collect();
         let lines_with_skipped_file: FxHashSet<_> = self
             .gaps

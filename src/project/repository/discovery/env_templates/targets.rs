@@ -14,8 +14,8 @@ pub(super) enum Target {
 }
 
 /// Decides whether a `step` that fills in placeholders, such as `sed -i … app.env`, processes the env `file` of the
-/// repository. The result is `Resolved` if it does, `Unresolved` if its path can also mean another file, and `None` if
-/// it does not.
+/// repository. The result is `Resolved` if it seems to, `Unresolved` if its path can also mean another file, and `None`
+/// if it does not, or saves the result under another name.
 pub(super) fn compare(tree: &Tree, step: &FillStep, file: &str) -> Option<Target> {
     // After `envsubst < app.env > other.env`, Docker still reads `app.env` with its placeholders.
     if step.output.as_ref().is_some_and(|it| !may_keep_name(it, file)) {
@@ -64,7 +64,7 @@ fn compare_named(tree: &Tree, step: &FillStep, file: &str) -> Option<Target> {
     // No file has exactly this path, so count the components at its end that `file` shares.
     let end = known_end(&step.input);
     let length = common_length(&end, file);
-    // Only a path on a server can have other directories than the repository.
+    // Assume that only a path on a server has other directories than the repository.
     if length < end.len() && !is_on_server(&step.input) {
         return None;
     }

@@ -25,7 +25,7 @@ static VARIABLE: LazyLock<Option<Regex>> =
 
 /// Returns the placeholders that `steps` replace in the `text` of an env file.
 ///
-/// A step is `Resolved` if it certainly processes this file, and `Unresolved` if its path can also mean another.
+/// A step is `Resolved` if it is taken to process this file, and `Unresolved` if its path can also mean another.
 pub(super) fn template(text: &str, steps: &[(&FillStep, Target)]) -> EnvTemplate {
     let lines: Vec<_> = text.lines().take(MAX_LINES).collect();
     let with_target =
@@ -84,7 +84,8 @@ fn add_statements(lines: &[&str], template: &mut EnvTemplate) {
 /// Returns the variables among the `lines` of an env file in whose values a program (`filler`) replaces placeholders,
 /// each with those. For `sed s/__TAG__/1/` and `IMAGE=web:__TAG__`, that is `IMAGE` with `__TAG__`.
 ///
-/// If the program may process another file instead, `target` is `Unresolved`, and only clear placeholders count.
+/// If the program may process another file instead, `target` is `Unresolved`. The tests for the placeholders of `sed`
+/// and Jinja are then stricter.
 fn placeholders_by_variable<'t>(
     lines: &[&'t str],
     filler: &Filler,

@@ -224,10 +224,10 @@ pub fn only_reads(program: &str, arguments: &[impl AsRef<str>]) -> bool {
         | ProgramAction::RunsRemotely => true,
         // A container can edit the files that `docker run` mounts into it.
         ProgramAction::Docker => first != "run",
-        // A subcommand such as `lint` or `validate` changes nothing, unless an option such as `--fix` is given.
+        // Assume that a subcommand such as `lint` changes nothing, unless an option such as `--fix` is given.
         _ if CHECKING.contains(&first) => !asks_to_write(arguments),
-        // These start another tool, which decides: the `prettier` of `pnpm dlx prettier@3`, or the `yamllint` of
-        // `python -m yamllint`.
+        // These can start another tool, which then decides: the `prettier` of `pnpm dlx prettier@3`, or the `yamllint`
+        // of `python -m yamllint`.
         ProgramAction::RunsTool | ProgramAction::Interprets | ProgramAction::SplitsWords => {
             let tool =
                 words.find(|it| !it.starts_with('-') && !matches!(*it, "run" | "exec" | "dlx"));

@@ -147,8 +147,8 @@ pub(crate) fn is_meant_as_written(mark: &str, line: &str) -> bool {
     is_regex_group() || is_html() || is_date_format || is_reserved_name
 }
 
-/// Whether the `expression` after a `{{` is a Go template that Swarm or a container evaluates, such as Caddy's
-/// `{{upstreams 80}}`. Other expressions, such as Jinja's `{{ tag }}`, are filled in before the deploy.
+/// Whether the `expression` after a `{{` looks like a Go template that Swarm or a container evaluates, such as Caddy's
+/// `{{upstreams 80}}`. Others, such as Jinja's `{{ tag }}`, are assumed to be filled in before the deploy.
 fn is_runtime_template(expression: &str) -> bool {
     let has_go_operand = expression.starts_with(['.', '$']) || expression.contains(" .");
     let first = expression.split([' ', '}']).next().unwrap_or_default();
@@ -165,7 +165,7 @@ fn is_runtime_template(expression: &str) -> bool {
 }
 
 /// Returns the text in a stack file that looks like a placeholder (a *mark*), such as `__TAG__`, `(( name ))` or the
-/// `REGISTRY` of `image: REGISTRY/web:1`. This is a guess for files whose deploy is not known.
+/// `REGISTRY` of `image: REGISTRY/web:1`. This is a guess from the text alone.
 pub(crate) fn suspected_marks(text: &str) -> BTreeSet<&str> {
     let mut found = spelled_marks(text);
 

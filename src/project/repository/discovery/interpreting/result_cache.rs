@@ -113,8 +113,8 @@ impl Followed {
 
 /// Interprets one script, and returns its deploy commands and related facts.
 ///
-/// `spent` is the part of the shared work limit that earlier scripts have used. A script `is_auxiliary` if it cannot
-/// lead to a deploy, and is then followed less thoroughly.
+/// `spent` is the part of the shared work limit that earlier scripts have used. A script `is_auxiliary` if it does not
+/// seem to lead to a deploy, and is then followed less thoroughly.
 fn interpret(
     world: &DiscoveryFiles,
     script: &ScriptFile,

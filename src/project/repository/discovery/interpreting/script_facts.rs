@@ -373,7 +373,7 @@ impl ScriptFacts {
     }
 
     /// Adds the deploys that a script reaches only with several of its command-line options at once. `combined` has the
-    /// facts from a second interpretation of the script, in which all options were given.
+    /// facts from a second interpretation of the script, in which the variables that its options set are unknown.
     pub(crate) fn add_other_branches(&mut self, mut combined: Self) {
         // A line that was already reached adds something only if it deploys other files, and those are known.
         let is_new = |new: &DeployCommand| {
@@ -504,8 +504,8 @@ impl ScriptFacts {
         let mut writes: Vec<&GeneratedFile> = self.made.iter().filter(renders_same_file).collect();
 
         // The position of a write is the number of deploys before it in its script or CI job. Only the highest counts,
-        // since the other writes were for earlier deploys. A write in another job or in an excluded branch has `None`,
-        // and stays only if all have that.
+        // since the others are taken to be for earlier deploys. A write after `deploy`, in another job or in an
+        // excluded branch has `None`, and stays only if all have that.
         let position_before_deploy = |it: &GeneratedFile| it.moment.as_ref()?.before(deploy);
         let latest = writes.iter().filter_map(|it| position_before_deploy(it)).max();
         writes.retain(|it| position_before_deploy(it) == latest);
@@ -542,7 +542,8 @@ impl ScriptFacts {
     }
 
     /// Records that a command which runs in `state` writes the output `from` to the file at `path`. Unlike
-    /// [`Self::made`], this also notes the moment, so that each deploy can find the version of the file that it reads.
+    /// [`Self::made`], this also notes the moment of a write with sources or variables, so that each deploy can find
+    /// the version of the file that it reads.
     pub(crate) fn wrote(
         &mut self,
         place: &ScriptSource,
@@ -550,8 +551,8 @@ impl ScriptFacts {
         path: &str,
         from: ProgramOutput,
     ) {
-        // `docker stack deploy` ignores `.env`, so it is a mistake to write one and never load it. That is not reported
-        // for the commands in documentation.
+        // `docker stack deploy` does not load `.env` by itself, so the variables that a script writes there may never
+        // reach it. That is not reported for the commands in documentation.
         if path::name(path) == DOTENV && !self.is_example {
             self.dotenvs.write(state.source(path), &from, self.moment(state));
         }
@@ -570,8 +571,8 @@ impl ScriptFacts {
     }
 
     /// Returns the write that a command in `state` continues when it appends to `path`, as `cat b.yml >> out.yml`
-    /// continues `cat a.yml > out.yml`. Returns `None` if that is in another script run or job, or a deploy lies
-    /// between them.
+    /// continues `cat a.yml > out.yml`. That write must have a `moment` in the same script run or job, and no deploy
+    /// may lie between them.
     pub(crate) fn just_written(&self, state: &ShellState, path: &str) -> Option<EarlierWrite<'_>> {
         let file = state.source(path);
         let now = self.moment(state);

@@ -80,7 +80,7 @@ impl UnreadDotenvs {
     }
 
     /// Returns the variables that a script or job writes to the `.env` beside the stack `file`, and that its `deploy`
-    /// still lacks. Unlike Compose, `docker stack deploy` does not read that file.
+    /// still lacks. Unlike Compose, `docker stack deploy` does not load that file by itself.
     pub(crate) fn lost_variables(
         &self,
         deploy: &DeployCommand,
@@ -128,7 +128,7 @@ fn may_read_dotenv(program: &str, arguments: &[String]) -> bool {
                 || names_dotenv
                 || arguments.iter().any(|it| DOCKER_READERS.contains(&it.as_str()))
         }
-        // Of the programs that change no files, only actions such as `docker/build-push-action` may use it.
+        // Of these programs, only actions that build, such as `docker/build-push-action`, are assumed to use it.
         ProgramAction::Reads => ["bake", "build"].iter().any(|it| program.contains(it)),
         // Tools such as `cat`, `cp` and `sed` only handle its text.
         ProgramAction::Passes

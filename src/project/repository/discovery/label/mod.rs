@@ -77,7 +77,7 @@ pub(super) fn identify(root: &Path, stacks: &[StackDefinition], facts: &mut [Dep
         add_keywords(namesakes, stacks, facts);
         qualifier::add_to(namesakes, stacks, facts);
     }
-    // If a deploy could be for any of several swarms, the commands that reports suggest must ask the user which one.
+    // If a deploy could be for any of several swarms, the commands that reports suggest get a placeholder for it.
     swarm_choice::mark_ambiguous(stacks, facts);
 }
 

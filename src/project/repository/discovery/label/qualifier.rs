@@ -68,7 +68,7 @@ fn candidates(stack: &StackDefinition, facts: &DeployFacts) -> Vec<Qualifier> {
     }
     descriptions.extend((stack.files.len() > 1).then(|| stack.files.join(" + ")));
     descriptions.extend(stack.env_files.last().cloned());
-    // Only `./proxy.yml` tells a file at the root from `annex/proxy.yml`, which can be called `proxy.yml` too.
+    // `./proxy.yml` tells a file at the root from `annex/proxy.yml`, which can be called `proxy.yml` too.
     descriptions.extend(stack.files.last().map(|it| format!("./{it}")));
 
     // A text that only the script's name supplies, such as the `release` of `release.sh`, identifies a command. It is

@@ -295,14 +295,15 @@ impl Ties {
         let other = &self.members[at];
         let tie = one.tie(other)?;
         // Variants of one stack, such as staging and production, usually run on different swarms. They are neighbors
-        // only if one script deploys both to the same environment under different names.
+        // only if one script or list deploys both under different names, and they don't differ in the environments that
+        // their names and paths mention.
         let are_variants = self.are_variants(own, at, tie);
         if are_variants && !self.traits[own].as_ref()?.is_copy_of(self.traits[at].as_ref()?) {
             return None;
         }
 
         // `Named` means "probably on one swarm". Anything stronger needs two distinct stacks that both have the best
-        // evidence of a deploy in this repository, and that are grouped into one swarm or have the same target.
+        // evidence of a deploy in this repository, and that are grouped into one swarm or show no different targets.
         let is_certain = !are_variants
             && one.evidence.min(other.evidence) == self.strongest
             && (self.swarm_of[own] == self.swarm_of[at] || one.has_target_of(other));
@@ -471,9 +472,9 @@ fn drop_repeated_deploys(swarm: &mut Vec<usize>, members: &[NeighborCandidate]) 
     swarm.retain(|it| members[*it].home.name.is_empty() || kept[&key(*it)] == *it);
 }
 
-/// Returns a group number for each member. Members have the same number if one script or job always deploys them to the
-/// same target and nodes, under different names. Such stacks share a swarm, so a thousand of them need not be compared
-/// in pairs.
+/// Returns a group number for each member. Members have the same number only if one script or job always deploys them
+/// to the same target and nodes, under different names. Such stacks share a swarm, so a thousand of them need not be
+/// compared in pairs.
 ///
 /// A group's number is the index of its first member.
 fn always_deployed_together(members: &[NeighborCandidate]) -> Vec<usize> {
@@ -564,13 +565,13 @@ impl NeighborCandidate {
 
     /// Returns how sure it is that two stacks share a swarm, given that they have something in common, such as a deploy
     /// script or a network. From strong to weak: both have the same inventory (`Nodes`), one run of a script deploys
-    /// both (`Deployed`), or it is only probable (`Named`).
+    /// both (`Deployed`), or it is only probable (`Named`). Returns `None` if they have one name or are apart.
     pub fn tie(&self, other: &Self) -> Option<SameSwarmEvidence> {
         let own = &self.home;
         let others = &other.home;
         let has_same_name = !own.name.is_empty() && own.name == others.name;
         // Deploys of one name are one stack, or alternatives, and so are no neighbors. Stacks are apart if they have
-        // different targets, inventories or environments.
+        // different targets or inventories, and usually if just one is for a developer's machine.
         if has_same_name || self.site().is_apart_from(other.site()) {
             return None;
         }

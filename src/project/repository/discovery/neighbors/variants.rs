@@ -114,8 +114,8 @@ impl StackTraits {
     ///
     /// `home` has the stack's name, files and deploy script. `folder` is the directory that all compared stacks share,
     /// whose words would tell nothing. `numbers` replaces each text by a number, which is quicker to compare.
-    /// In the base of a comparison, `later_images` has the new side's image for each service, so that both sides make
-    /// the same guess.
+    /// For an edited stack in the base of a comparison, `later_images` has the new side's image for each service, so
+    /// that a changed image does not change the guess.
     pub(super) fn of(
         home: &Home,
         stack: &NeighborStack,
@@ -175,7 +175,7 @@ impl StackTraits {
     }
 
     /// Guesses whether the two are the same stack for different environments, or alternatives of which only one is
-    /// deployed. Conflicts between such variants are not real. `tie` is the evidence that they share a swarm.
+    /// deployed. Such variants probably never conflict. `tie` is the evidence that they share a swarm.
     pub(super) fn is_variant_of(&self, other: &Self, tie: SameSwarmEvidence) -> bool {
         // A swarm has one stack of each name. A common file, or names such as `shop-prod` and `shop-staging`, suggest
         // one stack for two environments.
