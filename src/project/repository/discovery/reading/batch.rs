@@ -8,8 +8,8 @@ const MAX_DEPTH: usize = 8;
 /// The longest name of a variable, in bytes.
 const MAX_NAME: usize = 128;
 
-/// Translates a Windows batch file into a POSIX shell script with the same commands on the same lines, so that the line
-/// numbers in reports stay right.
+/// Translates a Windows batch file into a POSIX shell script. Each command stays on its line, so that the line numbers
+/// in reports stay right. Some, such as `goto` and `exit`, are dropped.
 pub(crate) fn translate(script: &str) -> String {
     let mut translator = Translator::default();
     let mut translated = String::new();
@@ -209,7 +209,7 @@ impl Translator {
     }
 
     /// Translates the words of a batch command into the POSIX shell: `stacks\%NAME%.yml` becomes `stacks/${NAME}.yml`.
-    /// Batch's escape character `^` is dropped, and characters that are special only in the shell are escaped.
+    /// Batch's escape character `^` is dropped, and characters such as `$` and `#` are escaped for the shell.
     fn words(&mut self, text: &str) -> String {
         let mut words = String::new();
         let mut rest = text;
@@ -234,8 +234,8 @@ impl Translator {
         if words.matches('"').count() % 2 == 1 { words + "\"" } else { words }
     }
 
-    /// Translates a batch variable, `%NAME%` or `!NAME!`, into the POSIX shell. `text` starts after the opening `sign`.
-    /// Returns the translation and the text after the variable, or `None` if the sign is an ordinary character.
+    /// Translates a batch variable or argument, such as `%NAME%`, `!NAME!` or `%1`, into the POSIX shell. `text` starts
+    /// after the opening `sign`. Returns the translation and the text that follows, or `None` if none is recognized.
     fn variable<'t>(&mut self, sign: char, text: &'t str) -> Option<(String, &'t str)> {
         // Arguments and loop variables, such as `%1`, `%*`, `%~dp0` and `%%f`, have no closing sign.
         if sign == '%' && text.starts_with(|it: char| it.is_ascii_digit() || "%~*".contains(it)) {
@@ -266,7 +266,7 @@ impl Translator {
 /// follows. `text` starts after the `%` or `%%`.
 ///
 /// Modifiers after a `~` select parts of a path: `d` the drive, `p` the directory, `n` the name, `x` the extension, and
-/// `f` all of it. For example, `~dp0` is the directory of the script.
+/// `f` all of it. For example, `~dp0` is the directory of the script. Only a few combinations are recognized.
 fn parameter(text: &str) -> Option<(String, &str)> {
     let (modifiers, rest) = match text.strip_prefix('~') {
         None => ("", text),

@@ -224,8 +224,8 @@ fn large_stack_file(tree: &Tree, path: &str) -> Option<StackFile> {
     summary.or_else(|| (named == discover::Kind::Stack).then(StackFile::broken))
 }
 
-/// Classifies a YAML file as a stack file, or returns `None` if it is none. One whose services are hidden by a mistake,
-/// such as a misspelled `services`, counts as a broken stack file, so that the mistake is reported.
+/// Classifies a YAML file as a stack file, if it is recognized as one. One that looks like a stack, but whose services
+/// are hidden by a mistake such as a misspelled `services`, counts as broken, so that the mistake is reported.
 ///
 /// `has_usual_name` says that it is named like `stack.yml` or `compose.yml`.
 fn as_stack_file(
@@ -235,7 +235,7 @@ fn as_stack_file(
     has_usual_name: bool,
     lists_deploys: ListsDeploys,
 ) -> Option<FileClass> {
-    // Outside the directories that the user has asked about, a quick look is enough.
+    // Outside the directories that the user has asked about, an obvious stack file is only skimmed.
     let skimmed = if is_asked { None } else { StackFile::glance(text) };
     if let Some(summary) = skimmed.or_else(|| StackFile::read(text)) {
         return Some(FileClass::StackFile(summary, Some(text.into())));
@@ -244,7 +244,7 @@ fn as_stack_file(
     let looks_like_stack =
         resembles_stack(path, text) || (has_usual_name && text.contains("deploy:"));
     let is_broken = looks_like_stack
-        // A file from which a deploy tool or an action takes its deploys is read as a script instead.
+        // A file from which a deploy tool or an action may take its deploys can name images without being a stack.
         && !lists_deploys(path, ScriptFormat::Yaml, text)
         && StackFile::hides_services(text);
     is_broken.then(|| FileClass::StackFile(StackFile::broken(), None))

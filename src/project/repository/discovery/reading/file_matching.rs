@@ -110,7 +110,7 @@ pub(crate) struct PathMatch {
 impl<'t> DiscoveryFiles<'t> {
     /// Makes the files of `tree` searchable by the paths that scripts use. The indexes are built on first use.
     ///
-    /// `stack_files` has the summary of each stack file, and `scripts` the text of each script that others can call.
+    /// `stack_files` has the summary of each stack file, and `scripts` the text of each script whose calls are followed.
     pub(crate) fn new(
         tree: &'t Tree<'t>,
         stack_files: BTreeMap<String, StackFile>,
@@ -249,7 +249,7 @@ impl<'t> DiscoveryFiles<'t> {
         let near = self.workflows.iter().filter(|(file, _)| path::folder(file) == directory);
         let callers: Vec<_> =
             near.filter(|(_, text)| spellings.iter().any(|it| text.contains(it))).collect();
-        // The cached result of the script that asks depends on these workflows, but not on the others.
+        // This makes the callers count among the files that the asking script reads.
         for (file, _) in &callers {
             self.note(|| FileLookup::Script((*file).clone()));
         }
@@ -294,7 +294,7 @@ impl<'t> DiscoveryFiles<'t> {
 
     /// Returns a regular expression for the names of the files that stack files refer to and the repository lacks, such
     /// as an uncommitted `env_file`, and of their missing directories. A script that mentions one may create it.
-    /// Returns `None` if nothing is missing.
+    /// Returns `None` if there is no such name, or the expression is too large.
     fn pattern_of_missing(&self) -> Option<Arc<Regex>> {
         let needed = self.stack_files.iter().flat_map(|(own, summary)| {
             summary.files.iter().map(|it| path::join(path::folder(own), it))

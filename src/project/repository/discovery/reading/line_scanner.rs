@@ -106,8 +106,8 @@ fn pair(text: &str) -> Option<(&str, &str)> {
     (rest.is_empty() || rest.starts_with(' ')).then(|| (&text[..end], rest.trim()))
 }
 
-/// Returns the YAML value after a key without its comment, and the empty string for a null. Returns `None` if it may
-/// continue on the next line, or needs the real parser.
+/// Returns the YAML value after a key without its comment, and the empty string for a null. Returns `None` if it needs
+/// the real parser, as for an alias, or a quote or bracket that is not closed at the end of the line.
 fn single_line_value(value: &str) -> Option<&str> {
     // Most values have no `#`, and the search for one byte is the faster test.
     let comment = if value.as_bytes().contains(&b'#') { value.find(" #") } else { None };
@@ -125,7 +125,7 @@ fn single_line_value(value: &str) -> Option<&str> {
         Some('{') => value.ends_with('}'),
         Some('[') => value.ends_with(']'),
         Some(quote @ ('"' | '\'')) => value.len() > 1 && value.ends_with(quote),
-        // Anchors, aliases, tags and YAML's other indicators are left to the parser.
+        // Anchors, aliases, tags and indicators such as `@` are left to the parser.
         Some('&' | '*' | '!' | '?' | '%' | '@' | '`') => false,
         _ => true,
     };

@@ -59,7 +59,7 @@ pub(crate) fn resembles_swarm(expression: &str) -> bool {
     let is_near =
         |word: &str, all: &[&str]| all.iter().any(|it| edit_distance_within(word, it, 1).is_some());
     let mut words = lower.split('.');
-    // `{{ node.name }}`, in lowercase and with a space but no leading dot, is an ordinary Jinja variable. Only `slot`
+    // `{{ node.name }}`, in lowercase and with a space but no leading dot, is taken for a Jinja variable. Only `slot`
     // is specific enough to count as Swarm's even in that spelling.
     let is_jinja = !expression.starts_with('.')
         && expression.ends_with(" }}")

@@ -309,7 +309,8 @@ fn value(tokens: &[Token]) -> Vec<String> {
     let is_sum = words.iter().any(|it| it == "+");
     let operands = words.into_iter().filter(|it| it != "+");
 
-    // Operators such as `-replace` are not evaluated. `+` joins strings into one word, and lists into a longer list.
+    // Operators such as `-replace` are not evaluated. `+` joins its operands into one word, unless parentheses or
+    // braces suggest a list.
     if has_operator && !is_list {
         vec![UNKNOWN.to_owned()]
     } else if is_sum && !is_list {
@@ -319,7 +320,7 @@ fn value(tokens: &[Token]) -> Vec<String> {
     }
 }
 
-/// Translates the result of a PowerShell command that works with paths into one word of the POSIX shell. For example,
+/// Translates the result of a few PowerShell commands that return paths into one word of the POSIX shell. For example,
 /// `Get-ChildItem stacks` becomes `stacks/*`. The result of any other command is unknown. `words` start with the
 /// command.
 fn command_result(command: &str, words: &[String]) -> String {
@@ -363,8 +364,8 @@ impl Writer {
             let keyword = first.word().unwrap_or_default().to_ascii_lowercase();
             let is_compound = COMPOUND.contains(&keyword.as_str());
 
-            // A statement ends with its block or its line. After a keyword such as `if` or `foreach`, the block can
-            // start on the next line.
+            // A statement ends with its block, or at a separator such as a line break or `;`. After a keyword such as
+            // `if` or `foreach`, the block can start on the next line.
             let end = tokens.iter().position(|token| match token.kind {
                 Kind::Block(_) => true,
                 Kind::End => !is_compound,

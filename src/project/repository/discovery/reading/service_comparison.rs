@@ -29,7 +29,7 @@ pub(crate) fn builds_image(world: &DiscoveryFiles, file: &str) -> bool {
     text.contains("build") && !services_where(&text, |it| it.has_build).is_empty()
 }
 
-/// Whether a file is meant to be merged into another, which supplies the images of its services.
+/// Whether a file seems to be meant for merging into another, which supplies the images of its services.
 pub(crate) fn is_override(world: &DiscoveryFiles, file: &str) -> bool {
     let lacking = services_where(&world.stack_text(file), |it| !it.has_image);
     // Several services and no image at all are taken to be intended. Otherwise, an image may just have been forgotten,

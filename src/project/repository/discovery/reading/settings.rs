@@ -129,9 +129,9 @@ impl SettingsFile {
 
     /// Returns a mistake for each path in the `files` or `env_files` of a `[[stacks]]` entry that leads to no file.
     ///
-    /// A pattern such as `stacks/*.yml` is allowed only with a `*` in the entry's name. Discovery replaces it by one
-    /// stack per match, and keeps it as the path of a stack file if nothing matches. So `is_in_stack`, which says
-    /// whether a stack has a file with this absolute path, reveals a pattern without matches.
+    /// A pattern such as `stacks/*.yml` is allowed only with a `*` in the entry's name. Discovery makes a stack of each
+    /// match of the first pattern in `files`, and keeps the entry as it is if nothing matches. So `is_in_stack`, which
+    /// says whether a stack has a file with this absolute path, reveals a pattern without matches.
     pub fn missing_files(
         &self,
         entry: &StackSetting,
@@ -152,7 +152,7 @@ impl SettingsFile {
             } else if is_in_stack(&self.path(&path.value)) {
                 ("no file matches", RELATIVE)
             } else {
-                // The pattern has matched, and is absent only because no file has that literal name.
+                // Assume that discovery has filled in the `*`. The resulting paths are not checked here.
                 continue;
             };
             let message = format!("{message} `{}`", path.value);
@@ -208,14 +208,14 @@ impl SettingsCache {
         Ok(self.configuration(folder, files)?.map(|it| it.file.clone()))
     }
 
-    /// Returns the nearest `swarm-plan.toml` in or above the absolute path `folder`. The search ends at the root of the
-    /// Git repository. Unlike [`Self::of`], the result also has the keys about deploys.
+    /// Returns the settings file that was chosen for all directories, or else the nearest `swarm-plan.toml` in or above
+    /// the absolute path `folder`. The search ends at the root of the Git repository. Unlike [`Self::of`], the result
+    /// also has the keys about deploys.
     pub fn configuration(
         &mut self,
         folder: &Path,
         files: &dyn Files,
     ) -> Result<Option<Arc<ProjectSettings>>, (PathBuf, Unreadable)> {
-        // The caller has chosen one settings file for all directories.
         if let Some(path) = self.only.clone() {
             return self.read(path, files).map(Some);
         }

@@ -135,7 +135,7 @@ impl StackFile {
         if !has_stack_key || is_inventory(text) {
             return None;
         }
-        // A template with a Jinja loop or the like cannot be parsed. Without `services`, it is some other file.
+        // A template with a Jinja loop or the like is not parsed. Without `services`, it is taken for some other file.
         if is_template(text) {
             let stack_file = Self { has_services, is_template: true, ..Self::default() };
             return has_services.then_some(stack_file);
@@ -187,7 +187,8 @@ impl StackFile {
         let is_unreadable = !document.errors.is_empty();
         // A label such as Caddy's `"{{upstreams 80}}"` is valid YAML, so it cannot be the cause of the error.
         needs_marks &= !is_unreadable || has_placeholder_outside_strings(text);
-        // If the second parse failed too, the template must be rendered first. Without `services`, it is another file.
+        // If the second parse failed too, assume that the template must be rendered first. It counts only with
+        // `services`.
         if is_unreadable && needs_marks {
             let stack_file = Self { has_services, is_template: true, ..Self::default() };
             return has_services.then_some(stack_file);

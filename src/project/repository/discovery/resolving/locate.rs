@@ -55,8 +55,8 @@ pub(crate) fn find(
     }
 
     let script = world.tree.text(&deploy.path).unwrap_or_default();
-    // A script that runs on no other host means a file in this checkout if we know where the path starts. It also does
-    // if Git ignores the path, which shows that the file is expected here.
+    // Assume that a script that runs on no other host means a file in this checkout if we know where the path starts,
+    // or if Git ignores the path, which suggests that the file is expected here.
     let is_certainly_local = !deploy.is_document
         && deploy.run_state.host.is_none()
         && (starts_in_known_directory(world, deploy, &script, source, wanted)

@@ -112,7 +112,7 @@ impl Reading {
 }
 
 /// Matches the paths in one deploy command with the files of the repository, and returns the stacks that it can deploy.
-/// `-c "stacks/$1.yml"`, for example, gives one for each file in `stacks`.
+/// `-c "stacks/$1.yml"`, for example, can give one for each stack file in `stacks`.
 ///
 /// Each combination of files that the arguments can mean is a *reading*. `steps` are the commands of unknown effect
 /// that may edit the files first.
@@ -126,8 +126,8 @@ pub(crate) fn resolve(
     let reader =
         Resolver { world, facts, deploy, exceeded_limits: resolved.exceeded_limits.clone() };
     for reading in reader.readings() {
-        // The files cannot be checked if the first is missing, one is a template, or only overrides were found. The
-        // result then names the missing file.
+        // The files cannot be checked if the first is missing, one must be rendered first, or one is missing and the
+        // rest seem to be overrides. The result then names the first missing file or template.
         let lacks_base = reading.is_unusable || reader.lacks_images(&reading.files);
         if lacks_base && let Some(missing) = reading.missing.clone() {
             resolved.incomplete.push((reading.files, missing));
@@ -172,7 +172,7 @@ impl Resolver<'_, '_> {
     /// Extends the `readings`, which are the combinations of files that the deploy command's earlier `-c` arguments can
     /// mean, with the next argument. One that matches several files multiplies them, up to a limit.
     ///
-    /// `depth` counts the generated files that were followed to their sources.
+    /// `depth` limits how far generated files are followed to their sources.
     fn extend_with_argument(
         &self,
         readings: Vec<Reading>,
@@ -410,7 +410,7 @@ impl Resolver<'_, '_> {
         mentioned.all(|it| it == first).then(|| first.to_owned())
     }
 
-    /// Whether a `file` that matches the end of the deployed path `wanted` belongs to another stack. For example,
+    /// Whether a `file` that matches the end of the deployed path `wanted` seems to be another stack's. For example,
     /// `-c /srv/stacks/wiki/stack.yml` means neither `stacks/blog/stack.yml` nor the retired `old/stack.yml`.
     fn is_of_other_stack(&self, source: &ScriptPath, wanted: &str, file: &str) -> bool {
         let full = likely_path(source, wanted);
@@ -430,7 +430,7 @@ impl Resolver<'_, '_> {
             && path::folder(named).split('/').any(|it| it == parent);
         let is_retired_copy = is_retired(file) && !is_retired(&full);
 
-        // The file is meant after all if the script is in its directory, or copies that directory.
+        // The file may be meant after all if the script's path starts with its directory, or the script copies that.
         let contains_script = self.deploy.path.starts_with(actual);
         let is_copied = || {
             let script = self.world.tree.text(&self.deploy.path).unwrap_or_default();
@@ -540,7 +540,8 @@ impl Resolver<'_, '_> {
         namesakes.sort_by_cached_key(|GeneratedFile { file, .. }| {
             path::shared_ending(&likely_path(file, &file.path), &target)
         });
-        // Many stacks have a `stack.yml`, so skip the commands that write one for another directory or another stack.
+        // Many stacks have a `stack.yml`, so skip the commands that seem to write one for another directory. If the
+        // best of the rest is for another stack, there is no result.
         let best = namesakes.into_iter().rfind(|made| {
             !self.is_made_elsewhere(made, folder) && !self.is_copied_elsewhere(made, folder, name)
         });
@@ -645,8 +646,8 @@ impl Resolver<'_, '_> {
     /// Extends `reading`, a combination of files that the deploy command can mean, with the stack files from which a
     /// program makes its `output`, as in `envsubst < stack.yml | docker stack deploy -c - shop`.
     ///
-    /// A source that matches several files gives several readings. `depth` counts the generated files that were
-    /// followed to their sources.
+    /// A source that matches several files gives several readings. `depth` limits how far generated files are followed
+    /// to their sources.
     fn extend_with_output(
         &self,
         reading: Reading,
@@ -709,7 +710,7 @@ impl Resolver<'_, '_> {
         };
 
         for reading in &mut readings {
-            // No file was added, so the part was not found.
+            // No file was added, so the part counts as not found.
             if reading.files.len() == index {
                 reading.lacks_joined_part = true;
             } else if continues {
@@ -719,8 +720,8 @@ impl Resolver<'_, '_> {
         readings
     }
 
-    /// Returns the file at the path `wanted` if it is only a piece of a stack file, such as a list of anchors that
-    /// `cat` puts in front of the services. Returns `None` for a whole stack file, or if several files match.
+    /// Returns the one file that the path `wanted` means, if discovery does not list it as a stack file. An example is
+    /// a list of anchors that `cat` puts in front of the services.
     fn fragment(&self, source: &ScriptPath, wanted: &str) -> Option<PathMatch> {
         // `"$1"` can be any file. For a template or a generated file, Docker does not get the committed text.
         if is_arbitrary(wanted)
@@ -742,7 +743,7 @@ impl Resolver<'_, '_> {
     /// Extends `reading`, a combination of files that the deploy command can mean, with one input of the program that
     /// prints the stack, such as the `stack.yml` of `envsubst < stack.yml | docker stack deploy -c - shop`.
     ///
-    /// A program can also read files that are no part of the stack, such as its values. Those are left out.
+    /// A program can also read files that are no part of the stack, such as its values, so not every input is added.
     fn program_input(
         &self,
         mut reading: Reading,
@@ -754,8 +755,8 @@ impl Resolver<'_, '_> {
         let is_stack = !self.find(source, &wanted, SearchAmong::StackFiles).is_empty()
             || self.is_unlisted_stack(output, source, &wanted);
         let is_made = self.made_by_own_script(source, &wanted).is_some();
-        // A generated file is followed to its sources. A YAML file that the repository lacks may be a missing stack
-        // file.
+        // A file that the deploying script generates is followed to its sources. A YAML file that the repository lacks
+        // may be a missing stack file.
         if is_stack || is_made || (is_yaml(&wanted) && self.is_absent(source, &wanted)) {
             return self.extend_with_path(reading, source, depth + 1);
         }
@@ -776,8 +777,8 @@ impl Resolver<'_, '_> {
     /// Whether the path `wanted`, which a program reads to print the deployed `output`, is a stack file although
     /// discovery did not list it as one, because of its name or because it is broken.
     fn is_unlisted_stack(&self, output: &ProgramOutput, source: &ScriptPath, wanted: &str) -> bool {
-        // `stack.yml.in` counts only if `stack.yml` is not committed. Otherwise, that file is checked instead, because
-        // it has the values that the template lacks.
+        // `stack.yml.in` counts only if `stack.yml` is not committed, because that file should have the values that the
+        // template lacks.
         if let Some(generated) = wanted.strip_suffix(".in") {
             let template = locate::template_for_absent(self.world, source, generated);
             return template.is_some_and(|it| self.has_services(&it));
@@ -807,8 +808,8 @@ impl Resolver<'_, '_> {
             return Some(PartialStack::MissingFile(placeholder::display_with_wildcards(missing)));
         }
 
-        // Files without images are overrides. If a variable has selected them, as in `-c "stacks/$1.yml"`, or a program
-        // prints them, their base may be added in a way that was not followed.
+        // The files can seem to be overrides without any image. If a variable has selected them, as in
+        // `-c "stacks/$1.yml"`, or a program prints them, their base may be added in a way that was not followed.
         if !reading.values.is_empty() && self.lacks_images(&reading.files) {
             let reason = format!("a variable in `{}` selects the file", self.deploy.path);
             return Some(PartialStack::WithoutImages(reason));
@@ -966,7 +967,7 @@ impl Resolver<'_, '_> {
     ) -> DeployFacts {
         let mut facts = DeployFacts { evidence, ..DeployFacts::default() };
         facts.unknown.partial = self.partial(reading);
-        // A script can merge an override such as `local.yml` only if it exists.
+        // A script may test whether an override such as `local.yml` exists, and go on without it.
         let is_optional =
             |it: &String| optional_files::is_optional(self.world, self.facts, self.deploy, it);
         facts.lacks_only_optional_files =
@@ -987,7 +988,7 @@ impl Resolver<'_, '_> {
     /// Returns the names of the programs that may change the files of `reading` in an unknown way before Docker gets
     /// them. Errors in such files are uncertain.
     fn unknown_programs(&self, reading: &Reading, steps: &UnknownSteps) -> Vec<String> {
-        // The filters after `docker compose config` are left out, because `OutputProcessing::apply` models them.
+        // With `docker compose config`, the filters and the saved copies are left to `OutputProcessing::apply`.
         let none = OutputProcessing::default();
         let processing =
             if reading.processing.compose.is_some() { &none } else { &reading.processing };
@@ -1003,8 +1004,8 @@ impl Resolver<'_, '_> {
         programs
     }
 
-    /// Returns the tool and the flags of the deploy command, adjusted for the programs through which the files of
-    /// `reading` pass. `steps` are the programs of unknown effect that may change those files.
+    /// Returns how the command deploys, such as its tool and flags, adjusted for the programs through which the files
+    /// of `reading` pass. `steps` are the programs of unknown effect that may change those files.
     fn deploy_method(&self, reading: &Reading, steps: &[String]) -> DeployMethod {
         let mut method = reading.processing.apply(&self.deploy.method, &self.facts.edits);
         method.joined_files = self.joined_files(reading, steps);
@@ -1014,7 +1015,8 @@ impl Resolver<'_, '_> {
         let has_absolute_paths = reading.processing.resolves_paths();
         method.reads_descriptor &= !has_absolute_paths && !self.may_be_edited(reading);
 
-        // In `cat shared/anchors.yml web/stack.yml`, paths are taken to start at the file with the services.
+        // Without a known working directory, the paths in `cat shared/anchors.yml web/stack.yml` are taken to start at
+        // the first file with services.
         if method.working_dir.is_none() && !reading.continuations.is_empty() {
             let has_services = |file: &&String| {
                 self.world.stack_files.get(*file).is_some_and(|it| it.has_services)
@@ -1083,7 +1085,7 @@ impl Resolver<'_, '_> {
     }
 
     /// Returns where the command deploys the files of `reading`, in which script or job, and under which conditions.
-    /// Comparing the routes of two stacks shows whether they share a swarm, and which is deployed first.
+    /// Comparing the routes of two stacks shows whether they can share a swarm, and which is deployed first.
     fn route(&self, reading: &Reading) -> DeployRoute {
         let mut trail = self.deploy.run_state.clone();
         // If `-c $STAGE.yml` has matched `prod.yml`, then `STAGE=prod` counts as a branch that the script has taken. It
@@ -1183,7 +1185,7 @@ impl Resolver<'_, '_> {
         }
 
         let is_passed = |variable: &LostVariable| match variable.cause {
-            // A program such as `envsubst` has replaced the variables before `sudo` drops them.
+            // A command such as `docker stack config` may have replaced the variables before `sudo` drops them.
             VariableLoss::Sudo | VariableLoss::SudoRs => !reading.renderings.is_empty(),
             // The files may get the variable in another way, such as from an env file.
             VariableLoss::NotExported => given.holds(&variable.name),

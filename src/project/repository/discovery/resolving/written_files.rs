@@ -34,7 +34,7 @@ enum Referent {
 
 impl Referent {
     /// Returns the files that a path in a script can refer to: the one that the repository has there, or else those
-    /// that match the path as a pattern.
+    /// that match the path, or in some cases its file name, as a pattern.
     fn of(world: &DiscoveryFiles, source: &ScriptPath) -> Self {
         let written = written(source);
         let paths: Vec<String> = source.folders.iter().map(|it| path::join(it, &written)).collect();
@@ -42,8 +42,8 @@ impl Referent {
             return Self::Existing(existing.clone());
         }
 
-        // A path outside the repository, such as one on a server, refers to any file of its name. A name such as
-        // `$FILE` is not specific enough for that.
+        // A path outside the repository, such as one on a server, is taken to refer to any file of its name. A name
+        // such as `$FILE` is not specific enough for that.
         let is_elsewhere = |first: &&String| {
             is_outside(first) || source.folders.first().is_some_and(|it| !world.has_folder(it))
         };
@@ -206,7 +206,8 @@ pub(crate) fn is_written(
 }
 
 /// Whether a file that a script copies to a server (`copy`) arrives where the server's copy of `stack_file` looks for
-/// the path `wanted`. If that cannot be told, it is assumed to.
+/// the path `wanted`. The target must end with the path from the stack file to `wanted`. If the rest cannot be
+/// compared, it is assumed to fit.
 ///
 /// If `/srv/shop/stack.yml` needs `./dashboards`, then `/srv/dashboards` and `/srv/shop/dashboards/dashboards` are both
 /// in the wrong place.

@@ -53,7 +53,7 @@ pub(super) fn created_object(module: &str, arguments: &Map) -> Option<(Object, S
     let object = match module.rsplit('.').next()? {
         "docker_secret" => Object::Secret,
         "docker_config" => Object::Config,
-        // Only an overlay network spans the swarm.
+        // Assume that only an overlay network spans the swarm.
         "docker_network" if argument("driver")? == "overlay" => Object::Network,
         _ => return None,
     };

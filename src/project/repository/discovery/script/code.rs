@@ -12,8 +12,8 @@ use crate::repository::discovery::shell::{ShellInterpreter, ShellState, is_shell
 /// The maximum length of a line in bytes. Longer lines are machine-generated.
 const MAX_LINE_LENGTH: usize = 4000;
 
-/// Finds the deploys in a program such as `deploy.py`. It interprets each shell command that the program contains, with
-/// the constants of the program as variables.
+/// Finds the deploys in a program such as `deploy.py`. It interprets the shell commands that seem to deploy a stack or
+/// to produce its file, with the constants of the program as variables.
 pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &mut ScriptFacts) {
     let lines: Vec<&str> = script.text.lines().collect();
     let state = constants(&script.path, &lines);
@@ -36,8 +36,8 @@ pub(super) fn find_deploys(world: &DiscoveryFiles, script: &ScriptFile, facts: &
             facts.begin_run(format!("{}:{}", script.path, index + 1));
             let earlier_count = facts.fileless_deploys.len();
             ShellInterpreter::new(world, &place, facts).script(state.clone(), &place.text);
-            // A message such as "docker stack deploy failed" looks like a deploy without files. That is only reported
-            // if the line runs the string as a command.
+            // A message such as "docker stack deploy failed" looks like a deploy without files. That is only kept if
+            // the line seems to run the string as a command.
             if !starts_program(lines[index]) {
                 facts.fileless_deploys.truncate(earlier_count);
             }
@@ -60,7 +60,7 @@ fn starts_program(line: &str) -> bool {
 }
 
 /// Returns the shell state in which the commands of a program such as `deploy.py` start. It has a variable for each
-/// simple assignment of a string, such as `STACK = 'shop'`, so that a command which uses the constant gets its value.
+/// assignment of one quoted word, such as `STACK = 'shop'`, so that a command which uses the constant gets its value.
 fn constants(path: &str, lines: &[&str]) -> ShellState {
     let mut state = start(path);
     for line in lines.iter().filter(|it| it.len() < MAX_LINE_LENGTH) {
@@ -72,7 +72,7 @@ fn constants(path: &str, lines: &[&str]) -> ShellState {
         let is_text =
             value.len() > 1 && value.starts_with(['"', '\'']) && value.ends_with(['"', '\'']);
         let value = value.trim_matches(['"', '\'']);
-        // Inner quotes, `$` and `{` show a computed value, as in `'a' + b + 'c'`. One with a space is not one argument.
+        // Inner quotes, `$` and `{` suggest a computed value, as in `'a' + b + 'c'`. A space might split the argument.
         let is_plain_word = !value.contains(['"', '\'', '$', '{', ' ']);
         if is_shell_identifier(name) && is_text && is_plain_word {
             state.variables.insert(name, value);

@@ -35,8 +35,8 @@ struct Deployment {
     directory: String,
 }
 
-/// Returns the stacks that the `text` of a `.doco-cd.yml` deploys. The file can have several YAML documents, separated
-/// by `---`, and each stack comes with the first line of its document.
+/// Returns the stacks and Compose projects that the `text` of a `.doco-cd.yml` deploys. The file can have several YAML
+/// documents, separated by `---`, and each result comes with the number of its document's first line.
 fn deployments_with_lines(
     world: &DiscoveryFiles,
     text: &str,

@@ -73,7 +73,7 @@ impl FillStep {
         match script.kind {
             ScriptFormat::Shell => search.shell(text),
             ScriptFormat::Make | ScriptFormat::Just => {
-                // Read the recipes as shell commands, without the `@` that silences them and Make's `$$` for `$`.
+                // Read the whole file as a shell script, without a silencing `@` after a tab, and with `$` for `$$`.
                 search.shell(&text.replace("\t@", "\t").replace("$$", "$"));
             }
             // Only a file that names one of these is worth parsing.
@@ -123,7 +123,7 @@ impl Search<'_> {
             Value::List(items) => items.iter().for_each(|it| self.yaml(it)),
             Value::Map(map) => {
                 for entry in &map.entries {
-                    // This is Ansible's module `template`, or `ansible.builtin.template`.
+                    // This may be Ansible's module `template`, or `ansible.builtin.template`.
                     if entry.key.text.rsplit('.').next() == Some("template") {
                         self.template(node, &entry.node);
                     }
@@ -162,7 +162,7 @@ impl Search<'_> {
             if let ShellCommand::Simple(simple) = command {
                 let new_steps = &mut self.steps[earlier..];
                 if !new_steps.is_empty() {
-                    // A step after the script's last deploy comes too late to change what Docker gets.
+                    // A step after the script's last deploy comes too late for the deploys of this script.
                     let is_too_late =
                         has_deployed && !text.get(simple.at..).is_some_and(mentions_deploy);
                     for step in new_steps {
@@ -180,7 +180,7 @@ impl Search<'_> {
         }
     }
 
-    /// Adds the steps that fill in a file, such as `sed -i`, from a shell command and all commands inside it.
+    /// Adds the steps that fill in a file, such as `sed -i`, from a shell command and the blocks in its body.
     /// Conditions are not evaluated, and the body of a function counts whether or not it is called.
     fn command(&mut self, command: &ShellCommand) {
         match command {
