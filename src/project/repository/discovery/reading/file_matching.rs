@@ -110,7 +110,7 @@ pub(crate) struct PathMatch {
 impl<'t> DiscoveryFiles<'t> {
     /// Makes the files of `tree` searchable by the paths that scripts use. The indexes are built on first use.
     ///
-    /// `stack_files` has the summary of each stack file, and `scripts` the text of each script whose calls are followed.
+    /// `stack_files` has the summary of each stack file, and `scripts` the texts of scripts whose calls are followed.
     pub(crate) fn new(
         tree: &'t Tree<'t>,
         stack_files: BTreeMap<String, StackFile>,
