@@ -96,8 +96,8 @@ fn check(service: &Named<Service>, stack: &Stack, context: &mut RuleContext) {
     // Don't tell a possible cluster to run 1 replica, which might cost it its quorum.
     let (help, fix) = if !is_cluster(service, product) {
         let patch = one_replica(service, stack, context);
-        let help = SuggestedAction::RunOne(service, stack).help_with_caveats("run 1 replica");
-        (help, Patch::risky(patch, "run 1 replica"))
+        let run_one = SuggestedAction::RunOne(service, stack);
+        (run_one.help_with_caveats("run 1 replica"), Patch::risky(patch, "run 1 replica"))
     } else if is_separate_per_node {
         let help = format!(
             "add `max_replicas_per_node: 1`{}; that needs {count} nodes",
