@@ -17,7 +17,7 @@ pub struct Leak {
     /// The length of the value, in characters.
     pub length: usize,
     /// Whether it is shell code that would be a password only in a configuration file, such as the argument in
-    /// `read_token vault2`. It is masked, but not reported.
+    /// `read_password vault2`. It is masked, but not reported.
     pub is_lookalike: bool,
 }
 

@@ -1,6 +1,6 @@
 //! Tells the code of a shell script from the text that it carries, such as a here-document.
 //!
-//! `requirepass hunter2` is a setting of Redis in a here-document, but `read_token vault2` in the code calls a function.
+//! `requirepass hunter2` is a setting of Redis in a here-document, but `read_password vault2` in the code calls a function.
 
 use std::ops::Range;
 

@@ -51,7 +51,7 @@ pub struct RepositoryFixer<'a> {
 pub struct FixChoice<'a> {
     /// The files that may be edited.
     pub files: &'a [SourceId],
-    /// Findings in the unedited text, whose fixes are applied first, whatever their safety. A new analysis need not have
+    /// Findings in the unedited text, whose fixes are applied first. A new analysis need not have
     /// them, as with a config that was edited since the last commit.
     pub given: &'a [Finding],
     /// The other fixes to apply, if any.
