@@ -127,8 +127,15 @@ pub(crate) fn may_start_first(service: &Service) -> bool {
 /// value is.
 pub fn has_one_node(service: &Named<Service>) -> bool {
     let names_known_node = parsed_constraints(service).iter().any(|it| {
-        it.constraint.operator == Operator::Equal
-            && matches!(it.constraint.key, Key::Id | Key::Hostname | Key::Ip)
+        let is_unique = match it.constraint.key {
+            Key::Id | Key::Hostname => true,
+            // `node.ip == 10.0.0.0/24` allows every node in that subnet.
+            Key::Ip => it.constraint.value.text.split_once('/').is_none_or(|(address, bits)| {
+                bits == if address.contains(':') { "128" } else { "32" }
+            }),
+            _ => false,
+        };
+        is_unique && it.constraint.operator == Operator::Equal
     });
     let mut unknown_comparisons =
         service.constraints().iter().filter_map(|it| known_start(it)?.split_once("=="));
