@@ -97,8 +97,8 @@ pub const DYNAMIC_PORTS: std::ops::RangeInclusive<u16> = 30_000..=32_767;
 /// node is checked against only some of the others.
 const MAX_NODE_PAIRS: usize = 1_000_000;
 
-/// The ports of one publish mode with their services and nodes, keyed by transport and first port.
-type Published<'a> = BTreeMap<(u8, u16), Publishers<'a>>;
+/// The ports of one publish mode with their services and nodes, keyed by transport, first port and last port.
+type Published<'a> = BTreeMap<(u8, u16, u16), Publishers<'a>>;
 
 /// The services that publish some ports, and the nodes that they run on.
 struct Publishers<'a> {
@@ -130,7 +130,7 @@ impl<'a> ClientPorts<'a> {
 
             let of_mode = if is_ingress { &mut self.ingress } else { &mut self.host };
             // Services that publish the same port share an entry. The key sorts them by transport, and then by port.
-            let key = (*transport as u8, *range.start());
+            let key = (*transport as u8, *range.start(), *range.end());
             let entry = of_mode.entry(key).or_insert_with(|| Publishers {
                 ports,
                 services: BTreeSet::new(),
