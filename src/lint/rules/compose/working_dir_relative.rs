@@ -62,7 +62,7 @@ fn check(service: &Named<Service>, _: &Stack, context: &mut RuleContext) {
     }
 
     let absolute = format!("/{}", path.trim_start_matches("./"));
-    let fix = context.editable_entry_at(directory.span()).and_then(|it| it.replace(&absolute));
+    let fix = context.literal_entry_at(directory.span()).and_then(|it| it.replace(&absolute));
     let message = format!(
         "no task of {} can start, because `working_dir` is not absolute",
         backticked_name(service)

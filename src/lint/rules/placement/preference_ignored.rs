@@ -78,7 +78,7 @@ fn is_label(key: &str) -> bool {
 }
 
 fn report_comparison(spread: &Text, label: &str, context: &mut RuleContext) {
-    let patch = context.editable_entry_at(spread.span()).and_then(|it| it.replace(label));
+    let patch = context.literal_entry_at(spread.span()).and_then(|it| it.replace(label));
     context
         .report(spread, "`spread` takes the name of a label, not a comparison")
         .note("Swarm looks for a label with this whole text as its name, so nothing is spread.")

@@ -245,7 +245,7 @@ fn may_load(other: &str, directory: &str, name: &str) -> bool {
 /// Returns a patch that sets the `target` of a config or secret.
 fn moved(reference: &FileReference, target: &str, context: &RuleContext) -> Option<Patch> {
     if let Some(written) = &reference.target {
-        return context.editable_entry_at(written.span())?.replace(target);
+        return context.literal_entry_at(written.span())?.replace(target);
     }
     let site = context.editable_entry_at(reference.place.span)?;
     match site.node().as_text() {

@@ -496,7 +496,7 @@ fn invalid_restart(text: &str, span: Span, context: &RuleContext) -> FindingWord
     let help = did_you_mean(name, policies);
     let near = closest_spelling(name, policies);
     let patch = near
-        .and_then(|near| context.editable_entry_at(span)?.replace(&text.replacen(name, near, 1)));
+        .and_then(|near| context.literal_entry_at(span)?.replace(&text.replacen(name, near, 1)));
 
     words(
         format!("{} is not a valid restart policy", backticked(text)),

@@ -169,6 +169,12 @@ impl<'a> RuleContext<'a> {
         self.top(span.source)?.find(span)
     }
 
+    /// Like [`Self::editable_entry_at`], for a fix that writes a part of the loaded value back. Returns `None` if the
+    /// text has a `$`, because the fix would replace `${TOKEN}` with its value, and `$$` with `$`.
+    pub(crate) fn literal_entry_at(&self, span: Span) -> Option<YamlCursor<'a>> {
+        self.editable_entry_at(span).filter(|_| !self.text(span).contains('$'))
+    }
+
     /// Returns the file's root node for building a fix, or `None` if the rule has reached its limit
     /// of findings or the file has YAML errors.
     pub fn top(&self, source: SourceId) -> Option<YamlCursor<'a>> {

@@ -67,7 +67,9 @@ pub(super) fn as_text(
     let written = context.text(list);
     let words = || std::iter::once(program).chain(arguments).map(|it| it.value.as_str());
     let is_flow = written.starts_with('[') && !written.contains('#');
-    let patch = (is_flow && words().all(needs_no_quotes))
+    // The words are the loaded ones, so the fix would replace `${TOKEN}` with its value.
+    let has_variable = written.contains('$');
+    let patch = (is_flow && !has_variable && words().all(needs_no_quotes))
         .then(|| Patch::raw(list, format!("\"{}\"", words().collect::<Vec<_>>().join(" "))));
     Patch::risky(patch, "write it as one string")
 }

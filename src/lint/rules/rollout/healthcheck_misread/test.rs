@@ -85,9 +85,7 @@ fn check_line(test: &Text, context: &mut RuleContext) {
     } else if let Some((kind, rest)) = line.split_once(' ')
         && is_kind(kind)
     {
-        // The fix writes the loaded value back, which doesn't keep an unknown variable as it is written.
-        let entry = context.editable_entry_at(test.span()).filter(|_| !test.place.is_unset());
-        let patch = entry.and_then(|it| it.replace(rest.trim()));
+        let patch = context.literal_entry_at(test.span()).and_then(|it| it.replace(rest.trim()));
         context
             .report(
                 context.known_part(test.place, kind),
