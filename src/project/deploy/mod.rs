@@ -176,7 +176,7 @@ impl StackDeploy {
             self.swarm.inventory_choice = InventoryChoice::Nearest;
             inventories.search(directory, None, files)
         };
-        // The search can also end at a file that it has skipped, such as another tool's `nodes.yml`.
+        // Without an inventory, the search returns the nearest file that it skipped, such as another tool's `nodes.yml`.
         (self.swarm.nodes, self.swarm.skipped_nodes) = match found.transpose() {
             Ok(nodes) => (nodes, None),
             Err(skipped) => (None, Some(skipped)),

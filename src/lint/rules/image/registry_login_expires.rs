@@ -113,7 +113,7 @@ fn is_for(login: &ScriptLogin, image: &Text) -> bool {
         return true;
     }
 
-    // Only the login's registry is unknown. The kind of its password tells whose registry it can be.
+    // The login's registry is unknown. The kind of its password tells whose registry it can be.
     match &login.expiry {
         Some(Expiry::JobToken(name)) if is_of_gitlab(name) => {
             // GitLab can be self-hosted, usually under a name such as `registry.example.com`.

@@ -568,8 +568,8 @@ fn shown_name(name: &str, reviewed: &ReviewedComparison, mask: &Mask) -> String 
     mask.redact(&reviewed.review.stand_ins().in_value(name))
 }
 
-/// Returns a note on what a deploy can still restart although it changes nothing: jobs, and services whose tag points
-/// to a new image. Returns `None` if the deploy has changes or fails, or if it has no job and pins every image.
+/// Returns a note on what a deploy can still restart although it changes nothing: jobs, and services whose image
+/// gets another digest. Returns `None` if the deploy has changes or fails, or if it has no job and pins every image.
 fn restarts_without_change(reviewed: &ReviewedComparison) -> Option<&'static str> {
     let diff = reviewed.diff;
     if !diff.is_empty() || !diff.succeeds() {
