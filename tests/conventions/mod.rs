@@ -142,7 +142,6 @@ fn one_module_decides_whether_a_finding_is_new() {
     }
 }
 
-/// `src/lint/rules/list.rs` has every rule file and every row of the table of refusals.
 /// Rules state a level with `at_least` and `at_most`, and `decide` settles it. The other files only change a copy.
 #[test]
 fn few_modules_assign_a_severity() {
@@ -159,6 +158,7 @@ fn few_modules_assign_a_severity() {
     assert_eq!(assigning, allowed, "use `at_least` or `at_most`");
 }
 
+/// `src/lint/rules/list.rs` has every rule file and every row of the table of refusals.
 #[test]
 fn rules_are_listed_by_their_files() {
     let folder = root().join("src/lint/rules");

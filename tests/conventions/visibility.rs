@@ -30,7 +30,8 @@ fn code_in(folder: &str) -> String {
 /// Returns the name of the function, constant or static that a line declares as `pub`.
 fn public_name(line: &str) -> Option<&str> {
     let rest = line.trim_start().strip_prefix("pub ")?;
-    let rest = ["const fn ", "fn ", "const ", "static "].iter().find_map(|it| rest.strip_prefix(it));
+    let rest =
+        ["const fn ", "fn ", "const ", "static "].iter().find_map(|it| rest.strip_prefix(it));
     words(rest?).next()
 }
 
