@@ -170,8 +170,8 @@ impl FixApplier {
             neighbors::link(&mut stacks.chosen, &stacks.others, &stacks.workspace);
         }
 
-        // Stacks that Docker rejects are repaired in a pass of their own, which saves time. Skip it if a finding about
-        // the change is to be fixed: its fix has offsets in the unedited text, which that pass could move.
+        // Stacks that Docker rejects are repaired in a pass of their own, which saves time. Skip that pass if a
+        // finding about the change has a fix. That fix has offsets in the unedited text, which the pass could move.
         let fixes_change = unfixed_report
             .stacks
             .iter()
@@ -236,8 +236,8 @@ impl FixApplier {
         let rejected: Vec<_> = allowed
             .filter(|(_, it)| it.swarm.in_swarm.as_ref().is_some_and(StackInSwarm::is_rejected))
             .collect();
-        // With a single rejected stack, there is no time to save. With `--diff` or standard input, the repairs would
-        // not reach the disk, from which the stacks are read again.
+        // This pass only saves time if several stacks are rejected. It also needs to write its repairs, because the
+        // stacks are then read from the disk again. With `--diff` or standard input, nothing is written.
         if rejected.len() < 2 || self.stdout() != StdoutContent::Findings {
             return;
         }

@@ -150,9 +150,9 @@ impl Push {
             history::commit_of(root, &format!("refs/remotes/{remote}/{branch}"))
         });
 
-        // The default branch is no base if it would hide commits that have to be checked. For a push, that is so if it
-        // contains the tip, because nothing would be left. `pre-commit run --from-ref A --to-ref B`, which has no
-        // remote, asks for its whole range, so there it is enough that the branch contains `A`.
+        // Don't compare with the default branch if that would hide commits that have to be checked. In a push, it hides
+        // all of them if it contains the tip. `pre-commit run --from-ref A --to-ref B` has no remote, and asks for its
+        // whole range, so the branch must not contain `A`.
         let limit = if self.remote.is_some() { &tip } else { &old_tip };
         let contains_limit = |branch: &String| {
             history::shared_commits(root, &[branch, limit]).is_some_and(|it| it.contains(limit))

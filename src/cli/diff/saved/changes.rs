@@ -183,8 +183,8 @@ impl SavedComparison {
     }
 
     fn is_same_edit(&self, field: &Counterparts<SavedField>) -> bool {
-        // What an old value hides depends on the snapshot and on the history of the clone. The service's version shows
-        // if it has changed.
+        // Whether an old value is hashed depends on the snapshot and on the history of the clone, so a hashed one is not
+        // compared. If the service has changed since, its version shows that.
         let is_hashed = |old: &Value| *old == SAVED_AS_HASH || has_hash(old);
         let is_same_old = is_hashed(&field.saved.old)
             || is_hashed(&field.unmasked.old)
